@@ -6,9 +6,11 @@ import { COMMANDS } from './e2e/support/commands.ts';
 import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/node/bench/measure/chromium-flags.ts';
 
 /** `npm test` names the browser that it found or fetched; alone, Playwright takes the system's Chromium or its own. */
-const executablePath = [process.env['CHROMIUM_PATH'], '/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(
-  (path) => path !== undefined && existsSync(path),
-);
+const executablePath = [
+  process.env['CHROMIUM_PATH'],
+  '/usr/bin/chromium-headless-shell',
+  '/usr/bin/chromium',
+].find((path) => path !== undefined && existsSync(path));
 /** What Linux asks for fonts; elsewhere nobody reads it. */
 const FONTS = fileURLToPath(new URL('e2e/fonts.conf', import.meta.url));
 /**

@@ -3,7 +3,11 @@
   function understands() {
     try {
       new RegExp('(?<=a)b');
-      return 'toSorted' in Array.prototype && CSS.supports('selector(:has(a))') && CSS.supports('color', 'color-mix(in srgb, red, blue)');
+      return (
+        'toSorted' in Array.prototype &&
+        CSS.supports('selector(:has(a))') &&
+        CSS.supports('color', 'color-mix(in srgb, red, blue)')
+      );
     } catch {
       return false;
     }

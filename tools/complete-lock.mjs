@@ -12,7 +12,18 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './setup.mjs';
 
-const SYSTEMS = ['android', 'darwin', 'freebsd', 'linux', 'openharmony', 'win32', 'openbsd', 'netbsd', 'sunos', 'aix'];
+const SYSTEMS = [
+  'android',
+  'darwin',
+  'freebsd',
+  'linux',
+  'openharmony',
+  'win32',
+  'openbsd',
+  'netbsd',
+  'sunos',
+  'aix',
+];
 const PROCESSORS = {
   aarch64: 'arm64',
   arm64: 'arm64',
@@ -30,7 +41,8 @@ function platformOf(name) {
   const words = name.split(/[/-]/);
   const os = words.find((word) => SYSTEMS.includes(word));
   const cpu = words.map((word) => PROCESSORS[word]).find((word) => word !== undefined);
-  if (os === undefined || cpu === undefined) throw new Error(`cannot tell the platform of ${name} from its name`);
+  if (os === undefined || cpu === undefined)
+    throw new Error(`cannot tell the platform of ${name} from its name`);
   const libc =
     words.includes('musl') || words.includes('musleabihf')
       ? ['musl']
@@ -48,8 +60,14 @@ function missingEntries(packages) {
       const nested = `${path}/node_modules/${name}`;
       const top = `node_modules/${name}`;
       if (packages[nested] !== undefined || packages[top] !== undefined) continue;
-      if (!/^\d+\.\d+\.\d+/.test(version)) throw new Error(`${name} is wanted as ${version}, not as one exact version`);
-      missing.set(top, { version, ...platformOf(name), ...(entry.dev === true ? { dev: true } : {}), optional: true });
+      if (!/^\d+\.\d+\.\d+/.test(version))
+        throw new Error(`${name} is wanted as ${version}, not as one exact version`);
+      missing.set(top, {
+        version,
+        ...platformOf(name),
+        ...(entry.dev === true ? { dev: true } : {}),
+        optional: true,
+      });
     }
   }
   return missing;
@@ -59,12 +77,19 @@ const path = join(ROOT, 'package-lock.json');
 const lock = JSON.parse(readFileSync(path, 'utf8'));
 const missing = missingEntries(lock.packages);
 const foreign = Object.values(lock.packages).filter(
-  (entry) => entry.resolved !== undefined && !entry.resolved.startsWith('https://registry.npmjs.org/'),
+  (entry) =>
+    entry.resolved !== undefined && !entry.resolved.startsWith('https://registry.npmjs.org/'),
 );
 
 if (process.argv.includes('--check')) {
-  if (missing.size > 0) console.error(`package-lock.json lacks ${missing.size} packages of other platforms: run npm run lock`);
-  if (foreign.length > 0) console.error(`package-lock.json names another registry than the public one for ${foreign.length} packages`);
+  if (missing.size > 0)
+    console.error(
+      `package-lock.json lacks ${missing.size} packages of other platforms: run npm run lock`,
+    );
+  if (foreign.length > 0)
+    console.error(
+      `package-lock.json names another registry than the public one for ${foreign.length} packages`,
+    );
   process.exitCode = missing.size + foreign.length === 0 ? 0 : 1;
 } else if (missing.size > 0) {
   for (const [name, entry] of missing) lock.packages[name] = entry;

@@ -37,7 +37,10 @@ const SUITES = [
 function hasCases({ kind, path }) {
   const folder = join(ROOT, path);
   const ending = kind === 'gateway' ? '.jsonl' : '.txt';
-  return existsSync(folder) && readdirSync(folder, { recursive: true, encoding: 'utf8' }).some((name) => name.endsWith(ending));
+  return (
+    existsSync(folder) &&
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).some((name) => name.endsWith(ending))
+  );
 }
 
 /** The list, case to reason: `SUITE FILE  reason` a line; `#` begins a comment. */
@@ -58,7 +61,9 @@ function writeList(failing) {
   const comments = readFileSync(LIST, 'utf8')
     .split('\n')
     .filter((line) => line.startsWith('#'));
-  const lines = [...failing].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, reason]) => `${name}  ${reason}`.trimEnd());
+  const lines = [...failing]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, reason]) => `${name}  ${reason}`.trimEnd());
   writeFileSync(LIST, `${[...comments, ...lines].join('\n')}\n`);
 }
 
@@ -67,7 +72,12 @@ function writeList(failing) {
  * each failing file and ends with `N passed, M failed`.
  */
 function runSuites(kind, suites) {
-  const args = [LESS_INLINING, join(BUNDLE, 'conformance.mjs'), kind, ...suites.map(({ path }) => path)];
+  const args = [
+    LESS_INLINING,
+    join(BUNDLE, 'conformance.mjs'),
+    kind,
+    ...suites.map(({ path }) => path),
+  ];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, {
     cwd: ROOT,
     encoding: 'utf8',
@@ -75,17 +85,26 @@ function runSuites(kind, suites) {
   });
   const last = stdout.trimEnd().split('\n').at(-1) ?? '';
   const counts = /^(\d+) passed, (\d+) failed$/.exec(last);
-  if (counts === null) return { broken: `its last line is not a count (exit ${status}): ${last || stderr.trim().split('\n').at(-1)}` };
+  if (counts === null)
+    return {
+      broken: `its last line is not a count (exit ${status}): ${last || stderr.trim().split('\n').at(-1)}`,
+    };
   const failing = new Map();
   for (const [, path, about = ''] of stdout.matchAll(/^FAIL (\S+)[^\n]*\n?([^\n]*)/gm)) {
     const name = suites.find((suite) => path.startsWith(suite.path))?.name;
-    failing.set(`${name} ${basename(path)}`, /^(FAIL |\d+ passed)/.test(about) ? '' : about.trim().slice(0, 120));
+    failing.set(
+      `${name} ${basename(path)}`,
+      /^(FAIL |\d+ passed)/.test(about) ? '' : about.trim().slice(0, 120),
+    );
   }
-  if (failing.size !== Number(counts[2])) return { broken: `it counts ${counts[2]} failures and names ${failing.size}` };
+  if (failing.size !== Number(counts[2]))
+    return { broken: `it counts ${counts[2]} failures and names ${failing.size}` };
   return { passed: Number(counts[1]), failing };
 }
 
-execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', BUNDLE, 'conformance'], { cwd: ROOT });
+execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', BUNDLE, 'conformance'], {
+  cwd: ROOT,
+});
 const known = knownFailures();
 const failing = new Map();
 let problems = 0;
@@ -97,7 +116,8 @@ for (const suite of SUITES.filter((each) => !recorded.includes(each))) {
     problems += 1;
     console.error(`${suite.name}: found no cases in ${suite.path}`);
   }
-  for (const [name, reason] of known) if (name.startsWith(`${suite.name} `)) failing.set(name, reason);
+  for (const [name, reason] of known)
+    if (name.startsWith(`${suite.name} `)) failing.set(name, reason);
 }
 for (const kind of new Set(recorded.map((suite) => suite.kind))) {
   const suites = recorded.filter((suite) => suite.kind === kind);
@@ -110,7 +130,9 @@ for (const kind of new Set(recorded.map((suite) => suite.kind))) {
   }
   for (const [name, about] of result.failing) failing.set(name, known.get(name) ?? about);
   const listed = [...result.failing.keys()].filter((name) => known.has(name)).length;
-  console.log(`${title}: ${result.passed} passed, ${result.failing.size} failed, of which ${listed} on the list`);
+  console.log(
+    `${title}: ${result.passed} passed, ${result.failing.size} failed, of which ${listed} on the list`,
+  );
 }
 
 if (process.argv.includes('--update') && problems === 0) {

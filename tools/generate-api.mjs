@@ -38,23 +38,33 @@ const options = [
 
 /** Runs buf and returns its standard output. */
 function buf(args, cwd) {
-  const { status, stdout, error } = spawn.sync(BUF, args, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+  const { status, stdout, error } = spawn.sync(BUF, args, {
+    cwd,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   if (status !== 0) throw error ?? new Error(`buf ${args[0]} exited with code ${status}`);
   return stdout;
 }
 
 /** Runs buf over the .proto files; returns the descriptors as JSON and leaves ts-proto's files in `out`. */
 function runBuf(work, out) {
-  writeFileSync(join(work, 'buf.yaml'), JSON.stringify({ version: 'v2', modules: [{ path: '.' }] }));
+  writeFileSync(
+    join(work, 'buf.yaml'),
+    JSON.stringify({ version: 'v2', modules: [{ path: '.' }] }),
+  );
   const template = { version: 'v2', plugins: [{ local: TS_PROTO, out, opt: options }] };
-  for (const name of readdirSync(proto)) writeFileSync(join(work, name), readFileSync(join(proto, name)));
+  for (const name of readdirSync(proto))
+    writeFileSync(join(work, name), readFileSync(join(proto, name)));
   writeFileSync(join(work, 'buf.gen.yaml'), JSON.stringify(template));
   buf(['generate'], work);
   return JSON.parse(buf(['build', '-o', '-#format=json'], work));
 }
 
 function rewrite(source) {
-  const empty = source.includes('new Uint8Array(0)') ? "import { EMPTY_BYTES } from '#base/bytes.ts';\n" : '';
+  const empty = source.includes('new Uint8Array(0)')
+    ? "import { EMPTY_BYTES } from '#base/bytes.ts';\n"
+    : '';
   return (
     HEADER +
     source
@@ -75,7 +85,10 @@ function rewrite(source) {
       .replace(/\(reader as any\)\.__tsProtoDecodeDepth/g, 'reader.depth')
       .replace(/previousRecursionDepth >= 100/g, 'previousRecursionDepth >= DEPTH_MAX')
       .replace(/ as bigint;/g, ';')
-      .replace(/const message = createBase(\w+)\(\) as any;/g, 'const message = createBase$1() as Draft<$1>;')
+      .replace(
+        /const message = createBase(\w+)\(\) as any;/g,
+        'const message = createBase$1() as Draft<$1>;',
+      )
       .replace(
         /(export const (\w+): MessageCodec<\w+> = \{\n)/g,
         '$1  create(fields?: Partial<$2>): $2 {\n    return { ...createBase$2(), ...fields };\n  },\n\n',
@@ -98,9 +111,12 @@ const KINDS = {
 
 function fieldEntry(message, field) {
   const kind = KINDS[field.type];
-  if (kind === undefined) throw new Error(`${message.name}.${field.name}: no JSON form for ${field.type}`);
+  if (kind === undefined)
+    throw new Error(`${message.name}.${field.name}: no JSON form for ${field.type}`);
   const oneof =
-    field.oneofIndex !== undefined && !field.proto3Optional ? `, oneof: ${quote(camel(message.oneofDecl[field.oneofIndex].name))}` : '';
+    field.oneofIndex !== undefined && !field.proto3Optional
+      ? `, oneof: ${quote(camel(message.oneofDecl[field.oneofIndex].name))}`
+      : '';
   const type = field.typeName === undefined ? '' : `, type: ${quote(field.typeName.slice(1))}`;
   const repeated = field.label === 'LABEL_REPEATED' ? ', repeated: true' : '';
   return `    { name: ${quote(field.name)}, prop: ${quote(camel(field.name))}, kind: ${quote(kind)}${type}${repeated}${oneof} },\n`;
@@ -131,7 +147,9 @@ function services(files) {
   const imports = new Map();
   const codec = (typeName) => {
     const file = files.find(
-      (f) => typeName.startsWith(`.${f.package}.`) && f.messageType?.some((m) => `.${f.package}.${m.name}` === typeName),
+      (f) =>
+        typeName.startsWith(`.${f.package}.`) &&
+        f.messageType?.some((m) => `.${f.package}.${m.name}` === typeName),
     );
     const name = typeName.split('.').at(-1);
     const module = file.name.replace('.proto', '');
@@ -150,7 +168,10 @@ function services(files) {
       body += '} as const;\n\n';
     }
   }
-  const lines = [...imports].map(([module, names]) => `import { ${[...names].sort().join(', ')} } from '#etcd/api/gen/${module}.ts';\n`);
+  const lines = [...imports].map(
+    ([module, names]) =>
+      `import { ${[...names].sort().join(', ')} } from '#etcd/api/gen/${module}.ts';\n`,
+  );
   return `${HEADER}\n${lines.sort().join('')}\n${body.trimEnd()}\n`;
 }
 
@@ -161,7 +182,8 @@ try {
   const image = runBuf(work, out);
   rmSync(gen, { recursive: true, force: true });
   mkdirSync(gen, { recursive: true });
-  for (const name of readdirSync(out)) writeFileSync(join(gen, name), rewrite(readFileSync(join(out, name), 'utf8')));
+  for (const name of readdirSync(out))
+    writeFileSync(join(gen, name), rewrite(readFileSync(join(out, name), 'utf8')));
   writeFileSync(join(gen, 'schema.ts'), schema(image.file));
   writeFileSync(join(gen, 'services.ts'), services(image.file));
 } finally {

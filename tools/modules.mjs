@@ -7,12 +7,18 @@ import { ROOT } from './setup.mjs';
 const { references } = JSON.parse(readFileSync(join(ROOT, 'tsconfig.json'), 'utf8'));
 
 /** Paths relative to `src`, such as `etcd/raft`, in build order. */
-export const MODULES = references.map(({ path }) => path.replace('./src/', '')).filter((path) => !path.endsWith('.json'));
+export const MODULES = references
+  .map(({ path }) => path.replace('./src/', ''))
+  .filter((path) => !path.endsWith('.json'));
 
 /** The engine: modules whose results depend only on their inputs. */
-export const DETERMINISTIC_MODULES = MODULES.filter((name) => /^(?:base|etcd|terminal|sim|analysis|runtime\/lessons)\b/.test(name));
+export const DETERMINISTIC_MODULES = MODULES.filter((name) =>
+  /^(?:base|etcd|terminal|sim|analysis|runtime\/lessons)\b/.test(name),
+);
 
 /** Returns the innermost module that contains a path relative to `src`. @param {string} path */
 export function moduleOf(path) {
-  return MODULES.filter((name) => `${path}/`.startsWith(`${name}/`)).sort((a, b) => b.length - a.length)[0];
+  return MODULES.filter((name) => `${path}/`.startsWith(`${name}/`)).sort(
+    (a, b) => b.length - a.length,
+  )[0];
 }

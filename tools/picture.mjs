@@ -14,14 +14,17 @@ import { ROOT } from './setup.mjs';
 const BASE = '/etcd-playground/';
 
 /** Waits for the headline to say something. */
-const headline = (page, pattern) => page.getByRole('banner').getByRole('status', { name: pattern }).waitFor({ timeout: 60_000 });
+const headline = (page, pattern) =>
+  page.getByRole('banner').getByRole('status', { name: pattern }).waitFor({ timeout: 60_000 });
 
 /** Types a line in the terminal and waits for its end. */
 async function type(page, line) {
   await page.getByRole('textbox', { name: 'Command line' }).fill(line);
   await page.keyboard.press('Enter');
   await page.waitForTimeout(200); // until the page shows that it runs
-  await page.getByRole('button', { name: 'Interrupt' }).waitFor({ state: 'hidden', timeout: 60_000 });
+  await page
+    .getByRole('button', { name: 'Interrupt' })
+    .waitFor({ state: 'hidden', timeout: 60_000 });
 }
 
 /**
@@ -30,7 +33,8 @@ async function type(page, line) {
  */
 async function play(page) {
   await headline(page, /leads term/);
-  for (const panel of ['Log', 'Details', 'Terminal']) await page.getByRole('button', { name: panel, exact: true }).click();
+  for (const panel of ['Log', 'Details', 'Terminal'])
+    await page.getByRole('button', { name: panel, exact: true }).click();
   await type(page, 'play new --nodes 3 --seed 7');
   await headline(page, /leads term 2/);
   await type(page, 'etcdctl put a 1');
@@ -43,7 +47,10 @@ async function play(page) {
   await page.keyboard.press('Enter');
   await page.getByText(/appended entry \d+ to its log: put a 3/).waitFor({ timeout: 60_000 });
   await page.waitForTimeout(500);
-  await page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Pause', exact: true }).click();
+  await page
+    .getByRole('region', { name: 'Time' })
+    .getByRole('button', { name: 'Pause', exact: true })
+    .click();
   await page.mouse.move(0, 0);
 }
 
@@ -71,7 +78,8 @@ try {
   console.log('docs/picture.png');
   // What stands in the type of a preview must be large: the stage and the tape.
   await page.setViewportSize({ width: 1200, height: 630 });
-  for (const panel of ['Details', 'Terminal', 'Log']) await page.getByRole('button', { name: panel, exact: true }).click();
+  for (const panel of ['Details', 'Terminal', 'Log'])
+    await page.getByRole('button', { name: panel, exact: true }).click();
   await page.mouse.move(0, 0);
   await page.waitForTimeout(500); // until the stage has its new size
   await page.screenshot({ path: join(ROOT, 'public', 'social.png') });

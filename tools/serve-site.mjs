@@ -72,7 +72,11 @@ function option(name, fallback) {
   return at === -1 ? fallback : (process.argv[at + 1] ?? fallback);
 }
 
-if (process.argv[1] !== undefined && import.meta.url.endsWith('/tools/serve-site.mjs') && process.argv[1].endsWith('serve-site.mjs')) {
+if (
+  process.argv[1] !== undefined &&
+  import.meta.url.endsWith('/tools/serve-site.mjs') &&
+  process.argv[1].endsWith('serve-site.mjs')
+) {
   const dir = resolvePath(ROOT, option('--dir', 'dist'));
   const base = option('--base', '/etcd-playground/');
   if (!existsSync(join(dir, 'index.html'))) {

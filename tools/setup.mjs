@@ -18,13 +18,20 @@ function isInstalled() {
   const installed = readJson('node_modules', '.package-lock.json')?.packages;
   if (locked === undefined || installed === undefined) return false;
   return Object.entries(locked).every(
-    ([path, entry]) => path === '' || entry.optional === true || installed[path]?.version === entry.version,
+    ([path, entry]) =>
+      path === '' || entry.optional === true || installed[path]?.version === entry.version,
   );
 }
 
 function npm(command) {
   // On Windows, npm is a batch file that only a shell can start.
-  return spawnSync(`npm ${command} --no-audit --no-fund --loglevel=error`, { cwd: ROOT, stdio: 'inherit', shell: true }).status === 0;
+  return (
+    spawnSync(`npm ${command} --no-audit --no-fund --loglevel=error`, {
+      cwd: ROOT,
+      stdio: 'inherit',
+      shell: true,
+    }).status === 0
+  );
 }
 
 /**
@@ -34,8 +41,10 @@ function npm(command) {
  */
 export function ensureDependencies() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 19)) throw new Error(`Node ${process.versions.node} is too old. Install 20.19 or later.`);
+  if (major < 20 || (major === 20 && minor < 19))
+    throw new Error(`Node ${process.versions.node} is too old. Install 20.19 or later.`);
   if (isInstalled()) return;
   console.log('Installing npm dependencies into node_modules…');
-  if (!npm('ci') && !npm('install')) throw new Error('npm could not install the dependencies. See its messages above.');
+  if (!npm('ci') && !npm('install'))
+    throw new Error('npm could not install the dependencies. See its messages above.');
 }

@@ -12,20 +12,31 @@ const DIST = join(ROOT, 'dist');
 const INDEX = join(DIST, 'index.html');
 
 const html = existsSync(INDEX) ? readFileSync(INDEX, 'utf8') : '';
-const entry = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.js)"/g)].map((match) => join(DIST, match[1]));
-const scripts = existsSync(join(DIST, 'assets')) ? readdirSync(join(DIST, 'assets')).filter((name) => name.endsWith('.js')) : [];
-const workers = scripts.filter((name) => /-(?:worker|thread)-/.test(name)).map((name) => join(DIST, 'assets', name));
+const entry = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.js)"/g)].map((match) =>
+  join(DIST, match[1]),
+);
+const scripts = existsSync(join(DIST, 'assets'))
+  ? readdirSync(join(DIST, 'assets')).filter((name) => name.endsWith('.js'))
+  : [];
+const workers = scripts
+  .filter((name) => /-(?:worker|thread)-/.test(name))
+  .map((name) => join(DIST, 'assets', name));
 /** A script and what it imports, at once or later. */
 function withImports(path, found = new Set()) {
   if (found.has(path) || !existsSync(path)) return found;
   found.add(path);
-  for (const [, name] of readFileSync(path, 'utf8').matchAll(/(?:from|import|import\()\s*["'`]\.\/([^"'`]+\.js)["'`]/g))
+  for (const [, name] of readFileSync(path, 'utf8').matchAll(
+    /(?:from|import|import\()\s*["'`]\.\/([^"'`]+\.js)["'`]/g,
+  ))
     withImports(join(DIST, 'assets', name), found);
   return found;
 }
-const named = (...names) => workers.filter((path) => names.some((name) => path.includes(`${name}-`)));
+const named = (...names) =>
+  workers.filter((path) => names.some((name) => path.includes(`${name}-`)));
 const [controller, ...later] = withImports(named('simulation-thread')[0] ?? '');
-const beside = named('simulation-worker', 'node-worker', 'member-thread').flatMap((path) => [...withImports(path)]);
+const beside = named('simulation-worker', 'node-worker', 'member-thread').flatMap((path) => [
+  ...withImports(path),
+]);
 const ofCluster = controller === undefined ? [] : [controller, ...beside];
 const others = workers.filter((path) => !ofCluster.includes(path));
 
@@ -33,8 +44,26 @@ const others = workers.filter((path) => !ofCluster.includes(path));
 const patterns = (paths) => paths.map((path) => `../dist/assets/${basename(path)}`);
 
 export default [
-  { name: "the page's entry", path: entry.length > 0 ? patterns(entry) : ['../dist/index.html'], gzip: true, limit: '220 KiB' },
-  ...(ofCluster.length > 0 ? [{ name: 'workers of the cluster', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }] : []),
-  ...(later.length > 0 ? [{ name: 'what can be asked of the conductor', path: patterns(later), gzip: true, limit: '304 KiB' }] : []),
-  ...(others.length > 0 ? [{ name: 'other workers', path: patterns(others), gzip: true, limit: '48 KiB' }] : []),
+  {
+    name: "the page's entry",
+    path: entry.length > 0 ? patterns(entry) : ['../dist/index.html'],
+    gzip: true,
+    limit: '220 KiB',
+  },
+  ...(ofCluster.length > 0
+    ? [{ name: 'workers of the cluster', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }]
+    : []),
+  ...(later.length > 0
+    ? [
+        {
+          name: 'what can be asked of the conductor',
+          path: patterns(later),
+          gzip: true,
+          limit: '304 KiB',
+        },
+      ]
+    : []),
+  ...(others.length > 0
+    ? [{ name: 'other workers', path: patterns(others), gzip: true, limit: '48 KiB' }]
+    : []),
 ];

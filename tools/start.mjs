@@ -33,4 +33,8 @@ const { register } = await import('tsx/esm/api');
 const unregister = register();
 const { main } = await import('../src/node/cli/playground/main.ts');
 await unregister();
-process.exitCode = await main(process.argv.slice(2), { openFiles: sourceFiles, loopback: 'localhost', port: 5173 });
+process.exitCode = await main(process.argv.slice(2), {
+  openFiles: sourceFiles,
+  loopback: 'localhost',
+  port: 5173,
+});

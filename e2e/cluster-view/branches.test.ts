@@ -13,7 +13,10 @@ async function branchOff(playground: Playground): Promise<void> {
   await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
 }
 
-test('branches are named, gone to and deleted in a dialog that breaks no rule of access', async ({ playground, page }) => {
+test('branches are named, gone to and deleted in a dialog that breaks no rule of access', async ({
+  playground,
+  page,
+}) => {
   await branchOff(playground);
   await page.keyboard.press('b');
   await page.getByRole('button', { name: /^2 branches · 1 bookmark/ }).click();
@@ -30,7 +33,9 @@ test('branches are named, gone to and deleted in a dialog that breaks no rule of
   await expect.poll(async () => playground.seconds()).toBeGreaterThan(before);
   await page.getByRole('button', { name: /^2 branches/ }).click();
   // The branch that one is on cannot be deleted: until that is the other one, there is nothing to delete.
-  await expect(dialog.getByRole('listitem').filter({ hasText: 'with the put' })).toContainText('you are here');
+  await expect(dialog.getByRole('listitem').filter({ hasText: 'with the put' })).toContainText(
+    'you are here',
+  );
   await dialog
     .getByRole('button', { name: /^Delete.*/ })
     .first()
@@ -38,7 +43,10 @@ test('branches are named, gone to and deleted in a dialog that breaks no rule of
   await expect(dialog.getByRole('list').first().getByRole('listitem')).toHaveCount(1);
 });
 
-test('a button that moves while it is pressed is pressed; taken off it, the mouse presses nothing', async ({ playground, page }) => {
+test('a button that moves while it is pressed is pressed; taken off it, the mouse presses nothing', async ({
+  playground,
+  page,
+}) => {
   await branchOff(playground);
   const button = page.getByRole('button', { name: /^2 branches/ });
   const box = await button.boundingBox();

@@ -2,7 +2,10 @@
 import { findings } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
-test('what was done in the past is held against what went before: where they part, and what differs', async ({ playground, page }) => {
+test('what was done in the past is held against what went before: where they part, and what differs', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await playground.request('put', 'foo', { value: 'first' });
   await expect(playground.answers).toContainText('OK');

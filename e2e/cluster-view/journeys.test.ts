@@ -4,7 +4,10 @@ test.use({ ...FULL_MOTION, pace: 'adaptive' });
 
 /** What a visitor does in the first minutes, found as a visitor finds it. */
 test.describe('a visitor', () => {
-  test('sees a calm page and an election in the first eight seconds of the cluster', async ({ playground, page }) => {
+  test('sees a calm page and an election in the first eight seconds of the cluster', async ({
+    playground,
+    page,
+  }) => {
     await page.goto('./');
     const { term } = await playground.waitForLeader();
     expect(term).toBeGreaterThan(0);
@@ -13,18 +16,28 @@ test.describe('a visitor', () => {
     // time.
     await playground.pause();
     const mark = async (kind: string): Promise<number> =>
-      (await page.getByRole('region', { name: 'Time' }).locator(`.mark-${kind} path`).first().boundingBox())?.x ?? Number.NaN;
+      (
+        await page
+          .getByRole('region', { name: 'Time' })
+          .locator(`.mark-${kind} path`)
+          .first()
+          .boundingBox()
+      )?.x ?? Number.NaN;
     const start = (await playground.timeline.boundingBox())?.x ?? Number.NaN;
     const [election, leader] = [await mark('election'), await mark('leader')];
     expect(election).toBeGreaterThan(start);
     expect(leader).toBeGreaterThanOrEqual(election);
-    for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) await expect(playground.member(name)).toBeVisible();
+    for (const name of ['etcd-1', 'etcd-2', 'etcd-3'])
+      await expect(playground.member(name)).toBeVisible();
     await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeHidden();
     await expect(playground.terminal).toBeHidden();
     await expect(page.getByText('3 members')).toBeVisible();
   });
 
-  test('follows the hints: puts a key, kills the leader, restarts it', async ({ playground, page }) => {
+  test('follows the hints: puts a key, kills the leader, restarts it', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const first = await playground.waitForLeader();
     await page.getByRole('button', { name: 'Not now' }).click();
@@ -42,9 +55,12 @@ test.describe('a visitor', () => {
     await expect(playground.headline).toContainText(`${first.leader} is down`);
 
     await page.getByRole('button', { name: `Restart ${first.leader}` }).click();
-    await expect(playground.member(first.leader)).toHaveAccessibleName(new RegExp(`follower, term ${String(second.term)}, up`), {
-      timeout: 15_000,
-    });
+    await expect(playground.member(first.leader)).toHaveAccessibleName(
+      new RegExp(`follower, term ${String(second.term)}, up`),
+      {
+        timeout: 15_000,
+      },
+    );
     const answer = await playground.request('get', 'foo', { through: first.leader });
     await expect(answer).toContainText('bar');
   });
@@ -68,30 +84,44 @@ test.describe('a visitor', () => {
     await playground.waitForLeader({ after: term });
     await expect(playground.member(leader)).toHaveAccessibleName(/frozen/);
     await playground.toMember(leader, 'Thaw');
-    await expect(playground.member(leader)).toHaveAccessibleName(/follower, term \d+, up/, { timeout: 15_000 });
+    await expect(playground.member(leader)).toHaveAccessibleName(/follower, term \d+, up/, {
+      timeout: 15_000,
+    });
   });
 
-  test('cuts the network by choosing sides, writes to the minority, heals', async ({ playground, page }) => {
+  test('cuts the network by choosing sides, writes to the minority, heals', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
     // All three have published themselves: one that is cut off before that takes no requests for seven seconds, as
     // etcd's.
-    await expect(playground.headline).toContainText(/Committed up to (8|9|\d\d)\./, { timeout: 15_000 });
+    await expect(playground.headline).toContainText(/Committed up to (8|9|\d\d)\./, {
+      timeout: 15_000,
+    });
     await page.getByRole('button', { name: 'Cut the network' }).click();
     await playground.member(leader).click();
     // The member that was clicked has the focus: Enter cuts, and does not take it out again.
     await page.keyboard.press('Enter');
     await expect(playground.lastLine).toContainText('play partition');
     const minority = await playground.request('put', 'foo', { value: 'lost', through: leader });
-    const minorityAnswer = playground.answers.getByRole('listitem').filter({ hasText: 'put foo lost' });
+    const minorityAnswer = playground.answers
+      .getByRole('listitem')
+      .filter({ hasText: 'put foo lost' });
     await expect(minority).toContainText('waiting');
     const second = await playground.waitForLeader({ after: term });
     await playground.request('put', 'foo', { value: 'kept', through: second.leader });
-    await expect(playground.answers.getByRole('listitem').filter({ hasText: 'put foo kept' })).toContainText('OK', { timeout: 15_000 });
+    await expect(
+      playground.answers.getByRole('listitem').filter({ hasText: 'put foo kept' }),
+    ).toContainText('OK', { timeout: 15_000 });
     await expect(minorityAnswer).toContainText('context deadline exceeded', { timeout: 20_000 });
 
     await page.getByRole('button', { name: 'Heal' }).first().click();
-    await expect(playground.member(leader)).toHaveAccessibleName(new RegExp(`follower, term ${String(second.term)}`), { timeout: 15_000 });
+    await expect(playground.member(leader)).toHaveAccessibleName(
+      new RegExp(`follower, term ${String(second.term)}`),
+      { timeout: 15_000 },
+    );
     const answer = await playground.request('get', 'foo', { through: leader });
     await expect(answer).toContainText('kept');
   });
@@ -103,7 +133,9 @@ test.describe('a visitor', () => {
     const before = await playground.seconds();
     await page.waitForTimeout(500);
     expect(await playground.seconds()).toBe(before);
-    await playground.stepUntilLater(() => time.getByRole('button', { name: 'Step', exact: true }).click());
+    await playground.stepUntilLater(() =>
+      time.getByRole('button', { name: 'Step', exact: true }).click(),
+    );
     await playground.setSpeed('as fast as possible');
     await time.getByRole('button', { name: 'Run', exact: true }).click();
     const running = await playground.seconds();
@@ -120,7 +152,10 @@ test.describe('a visitor', () => {
     await playground.waitForLeader();
   });
 
-  test('begins a cluster of another etcd version, from the version in the head', async ({ playground, page }) => {
+  test('begins a cluster of another etcd version, from the version in the head', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await page.getByRole('button', { name: 'etcd 3.5' }).click();
     const choice = page.getByRole('dialog').getByLabel('etcd version');
@@ -133,7 +168,10 @@ test.describe('a visitor', () => {
 });
 
 test.describe('by keyboard alone', () => {
-  test('a visitor chooses, kills and restarts a member, cuts and heals the network, and finds the keys', async ({ playground, page }) => {
+  test('a visitor chooses, kills and restarts a member, cuts and heals the network, and finds the keys', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await page.keyboard.press('1');
     await expect(page.getByRole('region', { name: 'etcd-1', exact: true })).toBeVisible();
@@ -163,7 +201,11 @@ test.describe('by keyboard alone', () => {
     await playground.pause();
     for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) {
       const member = playground.member(name);
-      for (let presses = 0; presses < 100 && !(await member.evaluate((element) => element === document.activeElement)); presses++)
+      for (
+        let presses = 0;
+        presses < 100 && !(await member.evaluate((element) => element === document.activeElement));
+        presses++
+      )
         await page.keyboard.press('Tab');
       await expect(member).toBeFocused();
       await page.keyboard.press('Enter');

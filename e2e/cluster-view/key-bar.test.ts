@@ -8,7 +8,9 @@ const commandLine = (page: Page): Locator => page.getByRole('textbox', { name: '
 const key = (page: Page, name: string): Locator =>
   page.getByRole('toolbar', { name: 'Terminal keys' }).getByRole('button', { name, exact: true });
 const caret = async (page: Page): Promise<number | null> =>
-  commandLine(page).evaluate((input) => (input instanceof HTMLInputElement ? input.selectionStart : null));
+  commandLine(page).evaluate((input) =>
+    input instanceof HTMLInputElement ? input.selectionStart : null,
+  );
 
 async function openTerminal(playground: Playground): Promise<void> {
   await playground.open();
@@ -17,9 +19,15 @@ async function openTerminal(playground: Playground): Promise<void> {
   await expect(playground.page.getByRole('toolbar', { name: 'Terminal keys' })).toBeVisible();
 }
 
-test('the bar is there, within reach and large enough for a finger', async ({ playground, page }) => {
+test('the bar is there, within reach and large enough for a finger', async ({
+  playground,
+  page,
+}) => {
   await openTerminal(playground);
-  const buttons = await page.getByRole('toolbar', { name: 'Terminal keys' }).getByRole('button').all();
+  const buttons = await page
+    .getByRole('toolbar', { name: 'Terminal keys' })
+    .getByRole('button')
+    .all();
   expect(buttons).toHaveLength(6);
   for (const button of buttons) {
     const box = (await button.boundingBox()) ?? { x: -1, y: 0, width: 0, height: 0 };
@@ -34,7 +42,10 @@ test('the bar is there, within reach and large enough for a finger', async ({ pl
 async function expectClearOfTimeline(page: Page, what: Locator): Promise<void> {
   await expect
     .poll(async () => {
-      const [box, tape] = [await what.boundingBox(), await page.getByRole('region', { name: 'Time', exact: true }).boundingBox()];
+      const [box, tape] = [
+        await what.boundingBox(),
+        await page.getByRole('region', { name: 'Time', exact: true }).boundingBox(),
+      ];
       return box === null || tape === null ? Infinity : box.y + box.height - tape.y;
     })
     .toBeLessThanOrEqual(0.5);
@@ -48,9 +59,13 @@ test('what was clicked leaves the buttons of the panels and the bar in sight, an
   await playground.toMember('etcd-1', 'Kill');
   await expect(playground.lastLine).toHaveText('play kill etcd-1');
   await expect(playground.lastLine).toBeInViewport();
-  const [line, timeline] = [await playground.lastLine.boundingBox(), await playground.timeline.boundingBox()];
+  const [line, timeline] = [
+    await playground.lastLine.boundingBox(),
+    await playground.timeline.boundingBox(),
+  ];
   expect((line?.y ?? Infinity) + (line?.height ?? 0)).toBeLessThanOrEqual((timeline?.y ?? 0) + 0.5);
-  for (const name of ['Log', 'Details', 'Terminal']) await expectClearOfTimeline(page, page.getByRole('button', { name, exact: true }));
+  for (const name of ['Log', 'Details', 'Terminal'])
+    await expectClearOfTimeline(page, page.getByRole('button', { name, exact: true }));
   const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
   await playground.openPanel('Terminal');
   await expectClearOfTimeline(page, bar);
@@ -78,7 +93,8 @@ test('the arrows recall lines and move the caret', async ({ playground, page }) 
   await expect(commandLine(page)).toHaveValue('etcdctl version');
   const end = 'etcdctl version'.length;
   await commandLine(page).evaluate((input) => {
-    if (input instanceof HTMLInputElement) input.setSelectionRange(input.value.length, input.value.length);
+    if (input instanceof HTMLInputElement)
+      input.setSelectionRange(input.value.length, input.value.length);
   });
   await key(page, 'Left').tap();
   await expect.poll(async () => caret(page)).toBe(end - 1);

@@ -11,17 +11,24 @@ test.use(FULL_MOTION);
 /** A put is sent at 1.5 s; the page opens a little later, with time standing still. */
 const OPENS_AT = 1_501_000;
 const LINK = standingLink(
-  { ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }), commands: [etcdctlAt(1_500_000, 'put', 'a', '1')] },
+  {
+    ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }),
+    commands: [etcdctlAt(1_500_000, 'put', 'a', '1')],
+  },
   OPENS_AT,
   { panels: 'why' },
 );
 
 const inspector = (page: Page): Locator => page.getByRole('region', { name: 'This message' });
-const appends = (page: Page): Locator => page.locator('[data-hit="message"]').filter({ hasText: /^append from/ });
+const appends = (page: Page): Locator =>
+  page.locator('[data-hit="message"]').filter({ hasText: /^append from/ });
 
 async function step(playground: Playground): Promise<void> {
   const before = await playground.seconds();
-  await playground.page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Step', exact: true }).click();
+  await playground.page
+    .getByRole('region', { name: 'Time' })
+    .getByRole('button', { name: 'Step', exact: true })
+    .click();
   await expect.poll(async () => playground.seconds()).toBeGreaterThanOrEqual(before);
 }
 
@@ -49,7 +56,12 @@ async function chooseAppend(playground: Playground): Promise<void> {
 async function fields(page: Page): Promise<Readonly<Record<string, string>>> {
   const rows = await inspector(page).locator('dl > div').all();
   return Object.fromEntries(
-    await Promise.all(rows.map(async (row) => [await row.locator('dt').innerText(), await row.locator('dd').innerText()] as const)),
+    await Promise.all(
+      rows.map(
+        async (row) =>
+          [await row.locator('dt').innerText(), await row.locator('dd').innerText()] as const,
+      ),
+    ),
   );
 }
 
@@ -59,7 +71,8 @@ const press = async (page: Page, name: string): Promise<void> =>
 test('all fields of a message are said in words', async ({ playground, page }) => {
   await chooseAppend(playground);
   const said = await fields(page);
-  const [, sender, receiver] = /^append from (\S+) to (etcd-\d)/.exec((await appends(page).first().textContent()) ?? '') ?? [];
+  const [, sender, receiver] =
+    /^append from (\S+) to (etcd-\d)/.exec((await appends(page).first().textContent()) ?? '') ?? [];
   expect(said).toEqual({
     'kind of message': 'MsgApp',
     sender,
@@ -111,5 +124,7 @@ test('a message is dropped: it arrives nowhere', async ({ playground, page }) =>
   // What is lost cannot be tampered with.
   await expect(page.getByRole('group', { name: 'What can happen to it' })).toBeHidden();
   // The buttons also go when a message is delivered, so check that it was lost.
-  await expect(page.getByRole('list', { name: 'Events' })).toContainText(/lost an append from etcd-\d to etcd-\d: you dropped it/);
+  await expect(page.getByRole('list', { name: 'Events' })).toContainText(
+    /lost an append from etcd-\d to etcd-\d: you dropped it/,
+  );
 });

@@ -6,24 +6,32 @@ import type { Page } from '@playwright/test';
 import { findFaults } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 
-const panelOf = (page: Page) => page.getByRole('region', { name: 'The member that you decide for' });
+const panelOf = (page: Page) =>
+  page.getByRole('region', { name: 'The member that you decide for' });
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 
 /** The scenario that one sends to a friend: two members want the vote of the third. */
 async function openVote(page: Page): Promise<void> {
   await page.goto('./?lesson=two-candidates');
-  await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', { timeout: 60_000 });
+  await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', {
+    timeout: 60_000,
+  });
 }
 
 /** The question, its three answers and the three members are seen without scrolling. */
 async function expectAllSeen(page: Page): Promise<void> {
-  const parts = page.locator('.takeover-question, .takeover-turn .lesson-answers button, .member-button .disc');
+  const parts = page.locator(
+    '.takeover-question, .takeover-turn .lesson-answers button, .member-button .disc',
+  );
   await expect(parts).toHaveCount(7);
   for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 1 });
   await expect.poll(async () => findFaults(page)).toEqual([]);
 }
 
-test('one vote makes a leader: by keyboard, each answer with its reason', async ({ page, playground }) => {
+test('one vote makes a leader: by keyboard, each answer with its reason', async ({
+  page,
+  playground,
+}) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   await openVote(page);
   await expectAllSeen(page);
@@ -35,11 +43,16 @@ test('one vote makes a leader: by keyboard, each answer with its reason', async 
   await expect(lessonOf(page)).toContainText('etcd-2 asks for your vote in term 2.');
   await page.keyboard.press('2');
   await expect(lessonOf(page)).toContainText('Right. Your vote in this term went to etcd-1.');
-  await expect(lessonOf(page).getByRole('button', { name: 'Next', exact: true })).toBeEnabled({ timeout: 60_000 });
+  await expect(lessonOf(page).getByRole('button', { name: 'Next', exact: true })).toBeEnabled({
+    timeout: 60_000,
+  });
   await expect(playground.headline).toContainText('etcd-1 leads term 2.');
 });
 
-test('two votes make two leaders, and the guarantee falls when they lead: on a phone', async ({ page, playground }) => {
+test('two votes make two leaders, and the guarantee falls when they lead: on a phone', async ({
+  page,
+  playground,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openVote(page);
   const vote = lessonOf(page).getByRole('button', { name: 'Vote for it' });
@@ -52,15 +65,23 @@ test('two votes make two leaders, and the guarantee falls when they lead: on a p
   await expect(lessonOf(page)).toContainText('Now a term may have two leaders.');
   await expect(lessonOf(page).getByText(/^Broken:.*Election safety/)).toBeVisible();
   await lessonOf(page).getByRole('button', { name: 'Start again' }).click();
-  await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', { timeout: 60_000 });
+  await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', {
+    timeout: 60_000,
+  });
   await expect(lessonOf(page).getByText('Broken:')).toBeHidden();
 });
 
-test('a member is taken over from its card, answers in turns and against the clock, and is handed back', async ({ page, playground }) => {
+test('a member is taken over from its card, answers in turns and against the clock, and is handed back', async ({
+  page,
+  playground,
+}) => {
   await playground.openCluster(7);
   const { leader } = await playground.waitForLeader();
   await playground.member(leader).locator('.disc').click();
-  await page.getByRole('region', { name: leader, exact: true }).getByRole('button', { name: 'Take over' }).click();
+  await page
+    .getByRole('region', { name: leader, exact: true })
+    .getByRole('button', { name: 'Take over' })
+    .click();
   const panel = panelOf(page);
   await expect(panel).toContainText(`You are ${leader}`);
   await page.setViewportSize({ width: 390, height: 844 });
@@ -101,16 +122,25 @@ test('a member is taken over from its card, answers in turns and against the clo
   await expect(playground.output).toContainText(/--print-value-only2$/);
 });
 
-test('a link that is shared while a member is asked asks whoever opens it the same', async ({ page, playground }) => {
+test('a link that is shared while a member is asked asks whoever opens it the same', async ({
+  page,
+  playground,
+}) => {
   await playground.openCluster(7);
   const { leader } = await playground.waitForLeader();
   await playground.member(leader).locator('.disc').click();
-  await page.getByRole('region', { name: leader, exact: true }).getByRole('button', { name: 'Take over' }).click();
+  await page
+    .getByRole('region', { name: leader, exact: true })
+    .getByRole('button', { name: 'Take over' })
+    .click();
   await playground.type('etcdctl put a 1');
   const question = 'etcd-1 forwards a client’s write.';
   await expect(panelOf(page)).toContainText(question);
   await page.getByRole('button', { name: 'Share' }).click();
-  const address = await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue();
+  const address = await page
+    .getByRole('dialog')
+    .getByRole('textbox', { name: 'Link' })
+    .inputValue();
   const friend = await page.context().newPage();
   await friend.goto(address);
   await expect(panelOf(friend)).toContainText(`You are ${leader}`, { timeout: 60_000 });

@@ -24,7 +24,8 @@ async function spotOnLink(playground: Playground, from: string, to: string): Pro
   for (const share of [0.4, 0.35, 0.45, 0.3, 0.5, 0.55, 0.6]) {
     const spot = between(a, b, share);
     const hit = await playground.page.evaluate(
-      ({ x, y }) => document.elementFromPoint(x, y)?.closest('[data-hit]')?.getAttribute('data-hit'),
+      ({ x, y }) =>
+        document.elementFromPoint(x, y)?.closest('[data-hit]')?.getAttribute('data-hit'),
       spot,
     );
     if (hit === 'link') return spot;
@@ -42,7 +43,10 @@ async function draw(playground: Playground, points: readonly Spot[]): Promise<vo
   await mouse.up();
 }
 
-const between = (a: Spot, b: Spot, share: number): Spot => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
+const between = (a: Spot, b: Spot, share: number): Spot => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+});
 
 test.describe('the network is cut by hand', () => {
   test('by a line drawn through the ring', async ({ playground }) => {
@@ -89,7 +93,10 @@ test.describe('the network is cut by hand', () => {
 });
 
 test.describe('menus and commands', () => {
-  test('a menu opens by the keyboard, is walked through, shows its line and closes', async ({ playground, page }) => {
+  test('a menu opens by the keyboard, is walked through, shows its line and closes', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.member('etcd-2').focus();
     await page.keyboard.press('Shift+F10');
@@ -114,7 +121,9 @@ test.describe('menus and commands', () => {
     await playground.open();
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Commands' }).fill('isolate the leader');
-    await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toContainText('Isolate the leader');
+    await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toContainText(
+      'Isolate the leader',
+    );
     await page.keyboard.press('Enter');
     await expect(playground.lastLine).toHaveText('play isolate leader');
     await page.keyboard.press('Control+k');
@@ -128,7 +137,9 @@ test.describe('menus and commands', () => {
     await page.getByRole('button', { name: 'Actions' }).click();
     await page.getByRole('menuitem', { name: 'Ready-made faults…' }).click();
     await page.getByRole('menuitem', { name: 'Flaky network' }).click();
-    await expect(playground.lastLine).toHaveText('play link all <> all --loss 10% --latency 5ms..60ms');
+    await expect(playground.lastLine).toHaveText(
+      'play link all <> all --loss 10% --latency 5ms..60ms',
+    );
     await expect(page.getByText('every link: 5ms..60ms, loss 10%')).toBeVisible();
   });
 
@@ -146,7 +157,10 @@ test.describe('menus and commands', () => {
 });
 
 test.describe('time', () => {
-  test('an instant is bookmarked, named and gone to; it survives a reload', async ({ playground, page }) => {
+  test('an instant is bookmarked, named and gone to; it survives a reload', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.pause();
     const at = await playground.seconds();
@@ -182,7 +196,9 @@ test.describe('time', () => {
     ];
     const expectState = async (state: readonly string[]): Promise<void> => {
       for (const [i, text] of state.entries())
-        await expect(playground.member(`etcd-${i + 1}`)).toHaveAccessibleName(`etcd-${i + 1}, ${text}, up`);
+        await expect(playground.member(`etcd-${i + 1}`)).toHaveAccessibleName(
+          `etcd-${i + 1}, ${text}, up`,
+        );
     };
     const visited: { readonly state: readonly string[]; readonly seconds: number }[] = [];
     for (const state of states) {
@@ -212,12 +228,17 @@ test.describe('time', () => {
     const { leader } = await playground.waitForLeader();
     await playground.toMember(leader, 'Kill');
     await expect(page.getByText(/^Stopped at .*: not leader$/)).toBeVisible({ timeout: 15_000 });
-    await expect(page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Run', exact: true })).toBeVisible();
+    await expect(
+      page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Run', exact: true }),
+    ).toBeVisible();
   });
 });
 
 test.describe('history', () => {
-  test('the space-time diagram is searched, zoomed and moved, and a message in it can be chosen', async ({ playground, page }) => {
+  test('the space-time diagram is searched, zoomed and moved, and a message in it can be chosen', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const answer = await playground.request('put', 'needle', { value: '1' });
     await expect(answer).toContainText('OK');
@@ -227,7 +248,9 @@ test.describe('history', () => {
     await expect(diagram.locator('.flight').first()).toBeAttached();
     const plain = await diagram.locator('.flight:not(.flight-other)').count();
     await page.getByRole('searchbox', { name: 'Key or text' }).fill('needle');
-    await expect.poll(() => diagram.locator('.flight:not(.flight-other)').count()).toBeLessThan(plain);
+    await expect
+      .poll(() => diagram.locator('.flight:not(.flight-other)').count())
+      .toBeLessThan(plain);
     await expect(diagram.locator('.flight:not(.flight-other)').first()).toBeAttached();
     await page.getByRole('searchbox', { name: 'Key or text' }).fill('');
     await page.getByLabel('Messages shown').selectOption({ label: 'clients' });
@@ -241,7 +264,10 @@ test.describe('history', () => {
         .flatMap((line) => {
           const box = line.getBoundingClientRect();
           const [x, y] = [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
-          const id = document.elementFromPoint(x, y)?.closest('[data-flight]')?.getAttribute('data-flight');
+          const id = document
+            .elementFromPoint(x, y)
+            ?.closest('[data-flight]')
+            ?.getAttribute('data-flight');
           return typeof id === 'string' ? [{ x, y, id }] : [];
         })
         .at(0),
@@ -267,12 +293,17 @@ test.describe('history', () => {
     await expect.poll(label).not.toBe(first);
   });
 
-  test('a long log is scrolled back to entries that no frame carries', async ({ playground, page }) => {
+  test('a long log is scrolled back to entries that no frame carries', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.openPanel('Log');
     await playground.setSpeed('as fast as possible');
     await playground.type('for i in $(seq 1 120); do etcdctl put key-$i v; done');
-    await expect(page.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({ timeout: 40_000 });
+    await expect(page.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({
+      timeout: 40_000,
+    });
     await playground.pause();
     const log = page.getByRole('region', { name: 'Log, scrolls sideways' });
     await expect(log.getByRole('cell', { name: /key-120=v/ }).first()).toBeVisible();
@@ -289,7 +320,10 @@ test.describe('history', () => {
 });
 
 test.describe('without sight of the stage', () => {
-  test('the ring is a table with the same actions, and what happens is told', async ({ playground, page }) => {
+  test('the ring is a table with the same actions, and what happens is told', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     // So that nothing else happens of which the newest few sentences would be told instead.
     await playground.pause();
@@ -301,7 +335,9 @@ test.describe('without sight of the stage', () => {
     await page.getByRole('menuitem', { name: 'Freeze' }).click();
     await expect(playground.lastLine).toHaveText('play freeze etcd-2');
     await expect(row).toContainText('frozen');
-    await expect(page.getByRole('log', { name: 'What happens' })).toContainText('etcd-2', { timeout: 10_000 });
+    await expect(page.getByRole('log', { name: 'What happens' })).toContainText('etcd-2', {
+      timeout: 10_000,
+    });
   });
 
   test('panels are resized with the keys, and stay so', async ({ playground, page }) => {
@@ -312,12 +348,16 @@ test.describe('without sight of the stage', () => {
     const before = (await rail.boundingBox())?.width ?? 0;
     await splitter.focus();
     for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft');
-    await expect.poll(async () => (await rail.boundingBox())?.width ?? 0).toBeGreaterThan(before + 50);
+    await expect
+      .poll(async () => (await rail.boundingBox())?.width ?? 0)
+      .toBeGreaterThan(before + 50);
     const told = async (): Promise<number> => Number(await splitter.getAttribute('aria-valuenow'));
     await expect.poll(told).toBeCloseTo((await rail.boundingBox())?.width ?? 0, -1);
     await page.reload();
     await playground.waitForLeader();
-    await expect.poll(async () => (await rail.boundingBox())?.width ?? 0).toBeGreaterThan(before + 50);
+    await expect
+      .poll(async () => (await rail.boundingBox())?.width ?? 0)
+      .toBeGreaterThan(before + 50);
     await splitter.focus();
     await page.keyboard.press('Home');
     await expect.poll(told).toBe(300);

@@ -30,11 +30,16 @@ test.describe('the past', () => {
     await expect(playground.member(first.leader)).toHaveAccessibleName(/up$/);
     await page.getByRole('button', { name: 'Back to the present' }).click();
     await expect(page.getByText(/^The past:/)).toBeHidden();
-    await expect(playground.headline).toContainText(`${second.leader} leads term ${String(second.term)}`);
+    await expect(playground.headline).toContainText(
+      `${second.leader} leads term ${String(second.term)}`,
+    );
     await expect.poll(() => playground.seconds()).toBe(head);
   });
 
-  test('is walked through with the keyboard, in steps that go both ways', async ({ playground, page }) => {
+  test('is walked through with the keyboard, in steps that go both ways', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await expect.poll(() => playground.seconds(), { timeout: 20_000 }).toBeGreaterThan(2);
     await playground.pause();
@@ -47,10 +52,15 @@ test.describe('the past', () => {
     await playground.stepUntilEarlier(() => page.keyboard.press('ArrowLeft'));
     await page.keyboard.press('End');
     await expect.poll(() => playground.seconds()).toBe(head);
-    await playground.stepUntilEarlier(() => page.getByRole('button', { name: 'Step back' }).click());
+    await playground.stepUntilEarlier(() =>
+      page.getByRole('button', { name: 'Step back' }).click(),
+    );
   });
 
-  test('is changed by acting in it: a branch begins, the old one is kept, also over a reload', async ({ playground, page }) => {
+  test('is changed by acting in it: a branch begins, the old one is kept, also over a reload', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.type('etcdctl put foo one');
     await expect(playground.output).toContainText('OK');
@@ -77,8 +87,13 @@ test.describe('the past', () => {
     await expect(playground.output).toContainText(/print-value-only\s*one/);
   });
 
-  test('of a link is changed, and the way back to its branch leads to the instant that was shared', async ({ playground, page }) => {
-    await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 4_500_000, { at: '2000000' })}`);
+  test('of a link is changed, and the way back to its branch leads to the instant that was shared', async ({
+    playground,
+    page,
+  }) => {
+    await page.goto(
+      `./#${standingLink(newRunSpec(7, defaultRunOptions()), 4_500_000, { at: '2000000' })}`,
+    );
     await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(2);
     await playground.toMember('etcd-1', 'Kill');
     await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);

@@ -20,7 +20,10 @@ export interface Engine {
 
 /** By Playwright, with a profile as a visitor has one. */
 const byPlaywright =
-  (type: BrowserType, options: Parameters<BrowserType['launchPersistentContext']>[1] = {}): OpenBrowser =>
+  (
+    type: BrowserType,
+    options: Parameters<BrowserType['launchPersistentContext']>[1] = {},
+  ): OpenBrowser =>
   async (address) => {
     const profile = mkdtempSync(join(tmpdir(), 'journey-'));
     const context = await type.launchPersistentContext(profile, { locale: 'en-US', ...options });
@@ -39,9 +42,14 @@ async function findInstalledChromium(): Promise<OpenBrowser> {
 }
 
 /** Prefers Debian's build of a browser to Playwright's. */
-async function findBuild(debianFiles: Readonly<Record<string, string>>, openDebian: OpenBrowser, type: BrowserType): Promise<OpenBrowser> {
+async function findBuild(
+  debianFiles: Readonly<Record<string, string>>,
+  openDebian: OpenBrowser,
+  type: BrowserType,
+): Promise<OpenBrowser> {
   if (Object.values(debianFiles).every((file) => existsSync(file))) return openDebian;
-  if (!existsSync(type.executablePath())) throw new Error('it is not installed (`npm test -- --all` installs it)');
+  if (!existsSync(type.executablePath()))
+    throw new Error('it is not installed (`npm test -- --all` installs it)');
   // Playwright's error names any missing system libraries.
   await (await type.launch()).close();
   return byPlaywright(type);

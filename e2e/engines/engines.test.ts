@@ -54,7 +54,10 @@ test.describe('the main journey', () => {
       for (let left = 3; left > 0; left--) {
         if (await travel(open, tell)) return;
         // A browser that never starts says nothing about the site. A journey that fails is not repeated.
-        test.info().annotations.push({ type: 'notice', description: `${name} did not start and was launched again.` });
+        test.info().annotations.push({
+          type: 'notice',
+          description: `${name} did not start and was launched again.`,
+        });
       }
       throw new Error(`${name} hung, three times`);
     });

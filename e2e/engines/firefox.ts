@@ -25,9 +25,17 @@ const PREFERENCES = {
 
 export const openFirefox: OpenBrowser = async (address) => {
   const profile = mkdtempSync(join(tmpdir(), 'journey-firefox-'));
-  const lines = Object.entries(PREFERENCES).map(([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`);
+  const lines = Object.entries(PREFERENCES).map(
+    ([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`,
+  );
   writeFileSync(join(profile, 'user.js'), lines.join(''));
-  const firefox = start('/usr/bin/firefox-esr', ['--headless', '--no-remote', '--profile', profile, address]);
+  const firefox = start('/usr/bin/firefox-esr', [
+    '--headless',
+    '--no-remote',
+    '--profile',
+    profile,
+    address,
+  ]);
   return async () => {
     await firefox.end();
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });

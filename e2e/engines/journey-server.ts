@@ -27,7 +27,13 @@ async function textOf(request: IncomingMessage): Promise<string> {
 export async function openJourneyServer(): Promise<JourneyServer> {
   const built = join(ROOT, 'node_modules/.cache/journey');
   const page = join(ROOT, 'e2e/engines/page');
-  await build({ configFile: false, root: page, base: './', logLevel: 'warn', build: { outDir: built, emptyOutDir: true } });
+  await build({
+    configFile: false,
+    root: page,
+    base: './',
+    logLevel: 'warn',
+    build: { outDir: built, emptyOutDir: true },
+  });
   const site = filesOf({ dir: join(ROOT, 'dist'), base: '/etcd-playground/' });
   const journey = filesOf({ dir: built, base: '/journey/' });
   const heard = new Map<string, (told: Told) => void>();

@@ -12,7 +12,12 @@ export function start(
   args: readonly string[],
   options: { readonly env?: NodeJS.ProcessEnv; readonly stdio?: StdioOptions } = {},
 ): Started {
-  const child = spawn(command, args, { detached: true, stdio: 'ignore', ...options, env: { ...process.env, ...options.env } });
+  const child = spawn(command, args, {
+    detached: true,
+    stdio: 'ignore',
+    ...options,
+    env: { ...process.env, ...options.env },
+  });
   const kill = (): void => {
     try {
       if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');

@@ -17,7 +17,11 @@ async function freePort(): Promise<number> {
 }
 
 async function call(address: string, body: unknown): Promise<unknown> {
-  const response = await fetch(address, { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(CALL_MILLIS) });
+  const response = await fetch(address, {
+    method: 'POST',
+    body: JSON.stringify(body),
+    signal: AbortSignal.timeout(CALL_MILLIS),
+  });
   const answer = (await response.json()) as { readonly value: unknown }; // as WebDriver says
   if (!response.ok) throw new Error(`WebDriver: ${JSON.stringify(answer.value)}`);
   return answer.value;
@@ -35,23 +39,37 @@ async function ready(address: string): Promise<void> {
 
 export const openWebkit: OpenBrowser = async (address) => {
   // The screen takes the first free number and says which, on its third channel.
-  const screen = start('/usr/bin/Xvfb', ['-displayfd', '3', '-screen', '0', '1440x900x24', '-nolisten', 'tcp'], {
-    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
-  });
+  const screen = start(
+    '/usr/bin/Xvfb',
+    ['-displayfd', '3', '-screen', '0', '1440x900x24', '-nolisten', 'tcp'],
+    {
+      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+    },
+  );
   const ends = [screen.end];
   const close = async (): Promise<void> => {
     for (const end of ends.toReversed()) await end();
   };
   try {
-    const said: unknown[] = await once(screen.child.stdio[3] ?? screen.child, 'data', { signal: AbortSignal.timeout(CALL_MILLIS) });
+    const said: unknown[] = await once(screen.child.stdio[3] ?? screen.child, 'data', {
+      signal: AbortSignal.timeout(CALL_MILLIS),
+    });
     const port = await freePort();
     // Without a graphics card, imitating one takes more than all the rest.
-    const env = { DISPLAY: `:${String(said[0]).trim()}`, WEBKIT_DISABLE_COMPOSITING_MODE: '1', WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' };
+    const env = {
+      DISPLAY: `:${String(said[0]).trim()}`,
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+      WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+    };
     // Its output goes nowhere: the driver waits when nobody reads it.
-    ends.push(start('/usr/bin/WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env }).end);
+    ends.push(
+      start('/usr/bin/WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env }).end,
+    );
     const driver = `http://127.0.0.1:${port}`;
     await ready(driver);
-    const session = (await call(`${driver}/session`, { capabilities: {} })) as { readonly sessionId: string }; // as WebDriver says
+    const session = (await call(`${driver}/session`, { capabilities: {} })) as {
+      readonly sessionId: string;
+    }; // as WebDriver says
     await call(`${driver}/session/${session.sessionId}/url`, { url: address });
     return close;
   } catch (error) {

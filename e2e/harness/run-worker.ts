@@ -14,7 +14,10 @@ import type { HarnessAnswer, HarnessRequest, ScenarioAnswer } from './requests.t
 const environment = browserEnvironment(new AbortController().signal);
 
 const createHost = (): MemberHost =>
-  inWorkers(new WorkerMemberHost(environment), () => new Promise((resolve) => environment.after(10, resolve)));
+  inWorkers(
+    new WorkerMemberHost(environment),
+    () => new Promise((resolve) => environment.after(10, resolve)),
+  );
 
 /** Members of one instant work in parallel; their results are taken in the order of the members. */
 async function supplyFor(demand: DriverRequest, host: MemberHost): Promise<DriverResponse> {
@@ -23,11 +26,16 @@ async function supplyFor(demand: DriverRequest, host: MemberHost): Promise<Drive
       await host.dispose();
       return { type: 'reset' };
     case 'work':
-      return { type: 'results', results: await Promise.all(demand.instant.work.map((work) => host.perform(work))) };
+      return {
+        type: 'results',
+        results: await Promise.all(demand.instant.work.map((work) => host.perform(work))),
+      };
     case 'ask':
       return {
         type: 'answers',
-        answers: await Promise.all(demand.questions.map(({ actor, inspection }) => host.inspect(actor, inspection))),
+        answers: await Promise.all(
+          demand.questions.map(({ actor, inspection }) => host.inspect(actor, inspection)),
+        ),
       };
     case 'pass':
       return { type: 'passed', come: true };
@@ -53,11 +61,14 @@ async function playFile(text: string): Promise<ScenarioAnswer> {
   return {
     hash: sim.traceHash().hash,
     output,
-    failure: failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}`,
+    failure:
+      failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}`,
   };
 }
 
-function answer(request: HarnessRequest): Promise<ScenarioAnswer | LoadBench | readonly ContractReport[]> {
+function answer(
+  request: HarnessRequest,
+): Promise<ScenarioAnswer | LoadBench | readonly ContractReport[]> {
   switch (request.type) {
     case 'scenario':
       return playFile(request.text);

@@ -7,5 +7,9 @@ export default defineConfig({
   base: './',
   worker: { format: 'es' },
   logLevel: 'warn',
-  build: { target: 'es2023', outDir: fileURLToPath(new URL('../../node_modules/.cache/harness', import.meta.url)), emptyOutDir: true },
+  build: {
+    target: 'es2023',
+    outDir: fileURLToPath(new URL('../../node_modules/.cache/harness', import.meta.url)),
+    emptyOutDir: true,
+  },
 });

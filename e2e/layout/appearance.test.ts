@@ -52,7 +52,9 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
     'with the space-time diagram and the log',
     async (playground) => {
       await playground.page.keyboard.press('v');
-      await expect(playground.page.getByRole('region', { name: /^Space-time diagram/ })).toBeVisible();
+      await expect(
+        playground.page.getByRole('region', { name: /^Space-time diagram/ }),
+      ).toBeVisible();
       await playground.openPanel('Log');
     },
   ],
@@ -67,8 +69,12 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       await page.getByText('The life of a request').click();
       const option = page.getByLabel('Which request').locator('option', { hasText: 'put foo bar' });
       await expect(option).toHaveCount(1);
-      await page.getByLabel('Which request').selectOption((await option.getAttribute('value')) ?? '');
-      await expect(page.getByRole('region', { name: 'Why', exact: true }).getByRole('heading')).toHaveText(/^Why .*put foo bar/);
+      await page
+        .getByLabel('Which request')
+        .selectOption((await option.getAttribute('value')) ?? '');
+      await expect(
+        page.getByRole('region', { name: 'Why', exact: true }).getByRole('heading'),
+      ).toHaveText(/^Why .*put foo bar/);
       await expect(page.getByRole('rowheader', { name: /^answer/ })).toBeAttached();
     },
   ],
@@ -78,8 +84,12 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       const { page } = playground;
       await playground.openPanel('Details');
       await page.getByRole('tab', { name: 'Member', exact: true }).click();
-      await page.getByRole('group', { name: 'Member', exact: true }).getByRole('button', { name: 'etcd-1' }).click();
-      for (const section of ['Process log', 'State and queues']) await page.getByText(section).click();
+      await page
+        .getByRole('group', { name: 'Member', exact: true })
+        .getByRole('button', { name: 'etcd-1' })
+        .click();
+      for (const section of ['Process log', 'State and queues'])
+        await page.getByText(section).click();
       await expect(page.getByRole('searchbox', { name: 'Search the log' })).toBeVisible();
     },
   ],
@@ -134,16 +144,25 @@ test.describe('accessibility', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     // Higher ones lose their lower edge to their row.
     expect(await heights()).toEqual(inEnglish);
-    await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute('aria-label', /任期/);
+    await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute(
+      'aria-label',
+      /任期/,
+    );
     await page.reload();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-    await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute('aria-label', /任期/);
+    await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute(
+      'aria-label',
+      /任期/,
+    );
     expect(await findings(page)).toEqual([]);
   });
 });
 
 test.describe('every size', () => {
-  test('stage, headline and tape are seen without scrolling sideways', async ({ playground, page }) => {
+  test('stage, headline and tape are seen without scrolling sideways', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     for (const [width, height] of [
       [1440, 900],
@@ -151,10 +170,13 @@ test.describe('every size', () => {
       [390, 844],
     ] as const) {
       await page.setViewportSize({ width, height });
-      await expect.poll(async () => tooWide(page), { message: `${width} × ${height}` }).toBeLessThanOrEqual(0);
+      await expect
+        .poll(async () => tooWide(page), { message: `${width} × ${height}` })
+        .toBeLessThanOrEqual(0);
       await expect(playground.headline).toBeInViewport();
       await expect(page.getByRole('region', { name: 'Time' })).toBeInViewport();
-      for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) await expect(playground.member(name)).toBeInViewport();
+      for (const name of ['etcd-1', 'etcd-2', 'etcd-3'])
+        await expect(playground.member(name)).toBeInViewport();
     }
   });
 
@@ -166,9 +188,13 @@ test.describe('every size', () => {
     const time = page.getByRole('region', { name: 'Time' });
     for (const width of [320, 360]) {
       await page.setViewportSize({ width, height: 640 });
-      await expect.poll(async () => tooWide(page), { message: `${width} px` }).toBeLessThanOrEqual(0);
+      await expect
+        .poll(async () => tooWide(page), { message: `${width} px` })
+        .toBeLessThanOrEqual(0);
       for (const name of ['Pace', 'Step size'])
-        await expect.poll(async () => rightOf(time.getByLabel(name)), { message: name }).toBeLessThanOrEqual(width);
+        await expect
+          .poll(async () => rightOf(time.getByLabel(name)), { message: name })
+          .toBeLessThanOrEqual(width);
     }
   });
 
@@ -181,13 +207,20 @@ test.describe('every size', () => {
       await expect(page.getByRole('region', { name, exact: true })).toBeInViewport({ ratio: 1 });
     }
     // Nor does one lie behind the tape.
-    const tape = async (): Promise<number> => (await page.getByRole('region', { name: 'Time' }).boundingBox())?.y ?? 0;
+    const tape = async (): Promise<number> =>
+      (await page.getByRole('region', { name: 'Time' }).boundingBox())?.y ?? 0;
     await expect
-      .poll(async () => (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) - (await tape()))
+      .poll(
+        async () =>
+          (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) - (await tape()),
+      )
       .toBeLessThanOrEqual(0);
   });
 
-  test('on 1024 × 768 the request form is whole beside the log and the details', async ({ playground, page }) => {
+  test('on 1024 × 768 the request form is whole beside the log and the details', async ({
+    playground,
+    page,
+  }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
     await playground.open();
     await playground.request('put', 'a', { value: '1' });
@@ -198,10 +231,14 @@ test.describe('every size', () => {
     const hint = page.getByRole('region', { name: 'What to do next' });
     for (const part of [playground.requestForm, playground.answers]) {
       await expect(part).toBeInViewport({ ratio: 1 });
-      await expect.poll(async () => (await endOf(part)) - ((await hint.boundingBox())?.y ?? 0)).toBeLessThanOrEqual(0);
+      await expect
+        .poll(async () => (await endOf(part)) - ((await hint.boundingBox())?.y ?? 0))
+        .toBeLessThanOrEqual(0);
     }
     for (const region of ['Log', 'Stage'])
-      await expect(page.getByRole('region', { name: region, exact: true })).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole('region', { name: region, exact: true })).toBeInViewport({
+        ratio: 1,
+      });
   });
 
   test('the stage has at least 60 % of the first sight', async ({ playground, page }) => {

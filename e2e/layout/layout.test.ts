@@ -26,21 +26,31 @@ const OPEN = ['', 'l', 'n', 'ln', 'e', 't', 'lnt', 'lnet', 'v', 'a'] as const;
 
 /** Standing still after three writes. */
 function standing(nodes: number): string {
-  const commands = [1, 2, 3].map((at) => etcdctlAt(at * 500_000, 'put', `/registry/pods/default/web-${at}`, 'running'));
-  return standingLink({ ...newRunSpec(7, { ...defaultRunOptions(), nodes }), commands }, 3_000_000, {});
+  const commands = [1, 2, 3].map((at) =>
+    etcdctlAt(at * 500_000, 'put', `/registry/pods/default/web-${at}`, 'running'),
+  );
+  return standingLink(
+    { ...newRunSpec(7, { ...defaultRunOptions(), nodes }), commands },
+    3_000_000,
+    {},
+  );
 }
 const FEW = standing(3);
 const MANY = standing(5);
 
 async function open(page: Page, link: string, query = ''): Promise<void> {
   await page.goto(`./${query}#${link}`);
-  await expect(page.locator('.timeline-slider[aria-valuetext^="3.000"]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.timeline-slider[aria-valuetext^="3.000"]')).toBeVisible({
+    timeout: 60_000,
+  });
 }
 
 async function press(page: Page, keys: string): Promise<void> {
   for (const key of keys) {
     // What is typed into a field is no key of the page.
-    await page.evaluate(() => (document.activeElement instanceof HTMLElement ? document.activeElement.blur() : undefined));
+    await page.evaluate(() =>
+      document.activeElement instanceof HTMLElement ? document.activeElement.blur() : undefined,
+    );
     await page.keyboard.press(key);
   }
 }
@@ -60,7 +70,9 @@ for (const [width, height] of SIZES) {
   test.describe(`${width} × ${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test('everything can be reached and read, and nothing moves when something is told', async ({ page }) => {
+    test('everything can be reached and read, and nothing moves when something is told', async ({
+      page,
+    }) => {
       await open(page, FEW);
       for (const language of ['English', 'Chinese']) {
         for (const keys of OPEN) {
@@ -68,7 +80,9 @@ for (const [width, height] of SIZES) {
           await expectNoFaults(page, `${language}, open: ${keys}`);
           // A phone has its legend in the help.
           if (width > 1000 && !/[va]/.test(keys))
-            await expect(page.locator('.cluster-view-top > .legend'), keys).toBeInViewport({ ratio: 1 });
+            await expect(page.locator('.cluster-view-top > .legend'), keys).toBeInViewport({
+              ratio: 1,
+            });
           await press(page, keys.replaceAll(/[let]/g, ''));
           await closePanels(page);
         }
@@ -88,7 +102,10 @@ for (const [width, height] of SIZES) {
   });
 }
 
-test('a window that is made low shows the whole ring and the log of every member', async ({ page, playground }) => {
+test('a window that is made low shows the whole ring and the log of every member', async ({
+  page,
+  playground,
+}) => {
   await playground.openCluster(7);
   await playground.openPanel('Log');
   await page.setViewportSize({ width: 1280, height: 600 });
@@ -96,7 +113,10 @@ test('a window that is made low shows the whole ring and the log of every member
   await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 1 });
 });
 
-test('the safety panel, a typed line and the card of a member fit a low window', async ({ page, playground }) => {
+test('the safety panel, a typed line and the card of a member fit a low window', async ({
+  page,
+  playground,
+}) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   await open(page, FEW);
   await press(page, 'e');
@@ -104,7 +124,9 @@ test('the safety panel, a typed line and the card of a member fit a low window',
   await expect(page.getByRole('table')).toHaveCount(1);
   await expectNoFaults(page, 'safety');
   await press(page, 'e');
-  await playground.type(`echo ${Array.from({ length: 12 }, (_, at) => `--key-${'x'.repeat(at)}`).join(' ')} > /dev/null`);
+  await playground.type(
+    `echo ${Array.from({ length: 12 }, (_, at) => `--key-${'x'.repeat(at)}`).join(' ')} > /dev/null`,
+  );
   await expect(playground.output).toContainText('/dev/null');
   await expectNoFaults(page, 'a line');
   await press(page, 't');
@@ -146,7 +168,11 @@ const FRAMES = [
 ] as const;
 
 /** Opens each in each size, and closes it again. */
-async function walk(page: Page, sizes: readonly (readonly [number, number])[], opened: Readonly<Record<string, string>>): Promise<void> {
+async function walk(
+  page: Page,
+  sizes: readonly (readonly [number, number])[],
+  opened: Readonly<Record<string, string>>,
+): Promise<void> {
   for (const [width, height] of sizes) {
     await page.setViewportSize({ width, height });
     await expectNoFaults(page, `${width} × ${height}`);
@@ -164,19 +190,29 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
     await open(page, link);
     await press(page, 'w');
     await expect(page.locator('.presentation-leave')).toBeVisible();
-    await walk(page, PROJECTORS, { l: '.log-card', n: '.request-form', e: '.why-answer', t: '.terminal' });
+    await walk(page, PROJECTORS, {
+      l: '.log-card',
+      n: '.request-form',
+      e: '.why-answer',
+      t: '.terminal',
+    });
     await press(page, 'p');
     await expect(page.locator('.choosing')).toBeVisible();
     await walk(page, PROJECTORS, {});
   });
 
-  test(`inside another page the whole ring of ${members} is seen, whatever its size`, async ({ page }) => {
+  test(`inside another page the whole ring of ${members} is seen, whatever its size`, async ({
+    page,
+  }) => {
     await open(page, link, '?embed');
     await walk(page, FRAMES, { n: '.request-form' });
   });
 }
 
-test('a room that asks why sees the answer in the place of the terminal', async ({ page, playground }) => {
+test('a room that asks why sees the answer in the place of the terminal', async ({
+  page,
+  playground,
+}) => {
   await open(page, FEW);
   await press(page, 'wt');
   await expect(playground.terminal).toBeVisible();
@@ -186,8 +222,13 @@ test('a room that asks why sees the answer in the place of the terminal', async 
   await expect(playground.terminal).toBeHidden();
 });
 
-for (const [scenario, part] of Object.entries({ 'two-leaders': '.cut', 'log-truncated': '.log-card' })) {
-  test(`a room sees every member of the scenario ${scenario} with its name, beside what is said of it`, async ({ page }) => {
+for (const [scenario, part] of Object.entries({
+  'two-leaders': '.cut',
+  'log-truncated': '.log-card',
+})) {
+  test(`a room sees every member of the scenario ${scenario} with its name, beside what is said of it`, async ({
+    page,
+  }) => {
     await page.goto(`./?lesson=${scenario}&beat=2`);
     await expect(page.locator('.lesson-next')).toBeEnabled({ timeout: 60_000 });
     await press(page, 'w');

@@ -17,14 +17,30 @@ const PHONE: Screen = { name: 'a phone', width: 390, height: 844 };
 const LYING: Screen = { name: 'a phone on its side', width: 844, height: 390 };
 const TABLET: Screen = { name: 'a tablet', width: 1024, height: 768 };
 const LOOKS = [
-  { language: 'English', locale: 'en-US', colorScheme: 'light', buttons: ['Log', 'Details', 'Terminal'], present: 'Back to the present' },
-  { language: 'Chinese', locale: 'zh-CN', colorScheme: 'dark', buttons: ['日志', '详情', '终端'], present: '回到现在' },
+  {
+    language: 'English',
+    locale: 'en-US',
+    colorScheme: 'light',
+    buttons: ['Log', 'Details', 'Terminal'],
+    present: 'Back to the present',
+  },
+  {
+    language: 'Chinese',
+    locale: 'zh-CN',
+    colorScheme: 'dark',
+    buttons: ['日志', '详情', '终端'],
+    present: '回到现在',
+  },
 ] as const;
 
 const boxOf = async (
   locator: Locator,
-): Promise<{ readonly x: number; readonly y: number; readonly width: number; readonly height: number }> =>
-  (await locator.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+): Promise<{
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}> => (await locator.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
 
 /** Half a pixel is rounding. */
 const ROUNDING = 0.5;
@@ -45,7 +61,9 @@ async function openPaused(page: Page): Promise<void> {
   const play = page.locator('.round-strong');
   const tape = page.locator('.timeline-slider');
   await expect
-    .poll(async () => Number.parseFloat((await tape.getAttribute('aria-valuetext')) ?? ''), { timeout: 30_000 })
+    .poll(async () => Number.parseFloat((await tape.getAttribute('aria-valuetext')) ?? ''), {
+      timeout: 30_000,
+    })
     .toBeGreaterThan(2);
   await play.click();
   let before = '';
@@ -70,7 +88,9 @@ async function expectNothingCovered(page: Page, buttons: readonly string[]): Pro
     for (const name of buttons) {
       const button = await boxOf(page.getByRole('button', { name, exact: true }));
       expect(button.height, name).toBeGreaterThan(0);
-      expect(button.y + button.height, `${name} and the tape`).toBeLessThanOrEqual(tape.y + ROUNDING);
+      expect(button.y + button.height, `${name} and the tape`).toBeLessThanOrEqual(
+        tape.y + ROUNDING,
+      );
     }
     for (const part of ['.cluster-view-card', '.hint .button']) {
       const box = await boxOf(page.locator(part));
@@ -81,7 +101,9 @@ async function expectNothingCovered(page: Page, buttons: readonly string[]): Pro
 }
 
 async function expectNoSideways(page: Page): Promise<void> {
-  expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0);
+  expect(
+    await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),
+  ).toBeLessThanOrEqual(0);
 }
 
 async function expectWayBack(page: Page, present: string): Promise<void> {
@@ -91,7 +113,10 @@ async function expectWayBack(page: Page, present: string): Promise<void> {
   expect(box.width).toBeGreaterThanOrEqual(44);
   expect(box.x + box.width).toBeLessThanOrEqual(tape.x + tape.width);
   // The time that is shown is not cut off.
-  const [row, time] = [await boxOf(page.locator('.past-bar p').first()), await boxOf(page.locator('.past-bar strong').first())];
+  const [row, time] = [
+    await boxOf(page.locator('.past-bar p').first()),
+    await boxOf(page.locator('.past-bar strong').first()),
+  ];
   expect(time.x + time.width).toBeLessThanOrEqual(row.x + row.width + ROUNDING);
   await back.click();
   await expect(page.locator('.past-bar strong')).toBeHidden();
@@ -100,11 +125,22 @@ async function expectWayBack(page: Page, present: string): Promise<void> {
 for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
   for (const { name, width, height } of [PHONE, LYING]) {
     test.describe(`${name}, ${language}`, () => {
-      test.use({ viewport: { width, height }, locale, colorScheme, hasTouch: true, isMobile: true });
+      test.use({
+        viewport: { width, height },
+        locale,
+        colorScheme,
+        hasTouch: true,
+        isMobile: true,
+      });
 
-      test('shows the past without hiding or moving anything, whatever panel is open', async ({ page }) => {
+      test('shows the past without hiding or moving anything, whatever panel is open', async ({
+        page,
+      }) => {
         await openPaused(page);
-        const [stage, tape] = [await boxOf(page.locator('.cluster-view-card')), await boxOf(page.locator('.timeline-card'))];
+        const [stage, tape] = [
+          await boxOf(page.locator('.cluster-view-card')),
+          await boxOf(page.locator('.timeline-card')),
+        ];
         await expectNothingCovered(page, buttons);
         await lookBack(page);
         await expectNothingCovered(page, buttons);
@@ -136,17 +172,26 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
   }
 
   test.describe(`${TABLET.name}, ${language}`, () => {
-    test.use({ viewport: { width: TABLET.width, height: TABLET.height }, locale, colorScheme, hasTouch: true, isMobile: true });
+    test.use({
+      viewport: { width: TABLET.width, height: TABLET.height },
+      locale,
+      colorScheme,
+      hasTouch: true,
+      isMobile: true,
+    });
 
     test('shows the past beside all panels', async ({ page }) => {
       await openPaused(page);
       await lookBack(page);
-      for (const button of buttons) await page.getByRole('button', { name: button, exact: true, pressed: false }).click();
+      for (const button of buttons)
+        await page.getByRole('button', { name: button, exact: true, pressed: false }).click();
       await expectNothingCovered(page, buttons);
       await expect(page.locator('.side > .card')).toHaveCount(2);
       await expect(async () => {
         const tape = await boxOf(page.locator('.timeline-card'));
-        for (const panel of await page.locator('.cluster-view-card, .log-card, .side > .card').all()) {
+        for (const panel of await page
+          .locator('.cluster-view-card, .log-card, .side > .card')
+          .all()) {
           const box = await boxOf(panel);
           expect(box.y + box.height).toBeLessThanOrEqual(tape.y + ROUNDING);
         }

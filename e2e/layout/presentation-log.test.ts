@@ -7,8 +7,14 @@ const COLUMNS_MAX = 8;
 const WRITES = 24;
 const END = 4_500_000;
 
-const commands = Array.from({ length: WRITES }, (_, i) => etcdctlAt(1_000_000 + i * 100_000, 'put', `k${i}`, 'v'));
-const LONG_LOG = standingLink({ ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }), commands }, END, { panels: 'log' });
+const commands = Array.from({ length: WRITES }, (_, i) =>
+  etcdctlAt(1_000_000 + i * 100_000, 'put', `k${i}`, 'v'),
+);
+const LONG_LOG = standingLink(
+  { ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }), commands },
+  END,
+  { panels: 'log' },
+);
 
 for (const [width, height] of [
   [1024, 768],
@@ -16,12 +22,18 @@ for (const [width, height] of [
   [1920, 1080],
   [3840, 2160],
 ] as const) {
-  test(`a room that looks at ${width} × ${height} sees at most ${COLUMNS_MAX} columns of a long log`, async ({ page }) => {
+  test(`a room that looks at ${width} × ${height} sees at most ${COLUMNS_MAX} columns of a long log`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await page.goto(`./#${LONG_LOG}`);
-    await expect(page.getByRole('slider', { name: 'Go to a moment of the run' })).toHaveAttribute('aria-valuetext', /^4\.500 s/, {
-      timeout: 30_000,
-    });
+    await expect(page.getByRole('slider', { name: 'Go to a moment of the run' })).toHaveAttribute(
+      'aria-valuetext',
+      /^4\.500 s/,
+      {
+        timeout: 30_000,
+      },
+    );
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     const scroller = page.locator('.log-scroller');
     await expect(scroller).toBeVisible();

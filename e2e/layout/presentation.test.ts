@@ -8,7 +8,9 @@ import { FRESH_BROWSER } from '../support/shared-tab.ts';
 /** The size of type as it stands on the screen, px. */
 const typeSize = (locator: Locator): Promise<number> =>
   locator.evaluate(
-    (element) => Number.parseFloat(getComputedStyle(element).fontSize) * (element as Element & { currentCSSZoom: number }).currentCSSZoom,
+    (element) =>
+      Number.parseFloat(getComputedStyle(element).fontSize) *
+      (element as Element & { currentCSSZoom: number }).currentCSSZoom,
   );
 
 for (const viewport of [
@@ -19,24 +21,36 @@ for (const viewport of [
   test.describe(`a room that looks at ${viewport.width} × ${viewport.height}`, () => {
     test.use({ viewport });
 
-    test('reads the sentence, the members and the tape from its last row', async ({ playground, page }) => {
+    test('reads the sentence, the members and the tape from its last row', async ({
+      playground,
+      page,
+    }) => {
       await playground.open();
       await page.getByRole('button', { name: 'Present' }).click();
       await expect.poll(async () => typeSize(playground.headline)).toBeGreaterThanOrEqual(40);
       const stage = page.getByRole('region', { name: 'Stage' });
-      await expect.poll(async () => typeSize(stage.locator('.member-name').first())).toBeGreaterThanOrEqual(40);
-      await expect.poll(async () => typeSize(stage.locator('.member-role').first())).toBeGreaterThanOrEqual(30);
-      await expect.poll(async () => typeSize(stage.locator('.term-number').first())).toBeGreaterThanOrEqual(56);
+      await expect
+        .poll(async () => typeSize(stage.locator('.member-name').first()))
+        .toBeGreaterThanOrEqual(40);
+      await expect
+        .poll(async () => typeSize(stage.locator('.member-role').first()))
+        .toBeGreaterThanOrEqual(30);
+      await expect
+        .poll(async () => typeSize(stage.locator('.term-number').first()))
+        .toBeGreaterThanOrEqual(56);
       const link = await stage
         .locator('.link')
         .first()
         .evaluate(
           (element) =>
-            Number.parseFloat(getComputedStyle(element).strokeWidth) * (element as Element & { currentCSSZoom: number }).currentCSSZoom,
+            Number.parseFloat(getComputedStyle(element).strokeWidth) *
+            (element as Element & { currentCSSZoom: number }).currentCSSZoom,
         );
       expect(link).toBeGreaterThanOrEqual(2);
       await expect
-        .poll(async () => typeSize(page.getByRole('region', { name: 'Time' }).locator('text').first()))
+        .poll(async () =>
+          typeSize(page.getByRole('region', { name: 'Time' }).locator('text').first()),
+        )
         .toBeGreaterThanOrEqual(30);
       // All members lie on the stage, and nothing scrolls.
       const inside = async (): Promise<boolean> =>
@@ -44,13 +58,20 @@ for (const viewport of [
           const box = card.getBoundingClientRect();
           return [...card.querySelectorAll('.member-button')].every((member) => {
             const own = member.getBoundingClientRect();
-            return own.left >= box.left && own.right <= box.right && own.top >= box.top - 1 && own.bottom <= box.bottom + 1;
+            return (
+              own.left >= box.left &&
+              own.right <= box.right &&
+              own.top >= box.top - 1 &&
+              own.bottom <= box.bottom + 1
+            );
           });
         });
       // The stage is drawn anew once its card has its new size.
       await expect(stage.locator('.member-button')).toHaveCount(3);
       await expect.poll(inside).toBe(true);
-      await expect.poll(async () => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
+      await expect
+        .poll(async () => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
+        .toBe(true);
       expect(await findings(page)).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(page.getByRole('button', { name: 'Present' })).toBeVisible();
@@ -58,7 +79,10 @@ for (const viewport of [
   });
 }
 
-test("a presenter's clicker steps through an election, a change at a time", async ({ playground, page }) => {
+test("a presenter's clicker steps through an election, a change at a time", async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await playground.pause();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
@@ -71,7 +95,10 @@ test("a presenter's clicker steps through an election, a change at a time", asyn
   await playground.timeline.focus();
   let presses = 0;
   const ledTerm = async (): Promise<number> =>
-    Number(/leads term (\d+)/.exec((await playground.headline.getAttribute('aria-label')) ?? '')?.[1] ?? 0);
+    Number(
+      /leads term (\d+)/.exec((await playground.headline.getAttribute('aria-label')) ?? '')?.[1] ??
+        0,
+    );
   // One election in a hundred is a split vote, and a later term has the leader.
   while ((await ledTerm()) <= term) {
     const before = await playground.seconds();
@@ -85,41 +112,61 @@ test("a presenter's clicker steps through an election, a change at a time", asyn
   expect(await playground.seconds()).toBeLessThan(there);
 });
 
-test('two on one page of a course have a cluster each, and leave it its wheel', FRESH_BROWSER, async ({ page }) => {
-  await page.goto('./');
-  const embed = `${new URL('./', page.url()).href}?embed`;
-  const frame = `<iframe src="${embed}" width="800" height="520"></iframe>`;
-  await page.route('**/course.html', (route) =>
-    route.fulfill({ contentType: 'text/html', body: `${frame}${frame}<p style="height:3000px">` }),
-  );
-  await page.goto('./course.html');
-  for (const at of [0, 1]) {
-    const inside = page.locator('iframe').nth(at).contentFrame();
-    await expect(inside.getByRole('status', { name: /leads term/ })).toBeVisible({ timeout: 60_000 });
-    await expect(inside.getByText('Another tab')).toBeHidden();
-    await expect(inside.getByRole('button', { name: 'Back to the start' })).toBeVisible();
-  }
-  await page.mouse.move(400, 250);
-  await page.mouse.wheel(0, 100);
-  await expect.poll(async () => page.evaluate(() => scrollY)).toBe(100);
-  const [whole] = await Promise.all([
-    page.waitForEvent('popup'),
-    page.locator('iframe').first().contentFrame().getByRole('button', { name: 'Open the full page' }).click(),
-  ]);
-  await expect(whole.getByRole('button', { name: 'Share' })).toBeVisible({ timeout: 60_000 });
-  expect(whole.url()).toContain('#run=');
-});
+test(
+  'two on one page of a course have a cluster each, and leave it its wheel',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    await page.goto('./');
+    const embed = `${new URL('./', page.url()).href}?embed`;
+    const frame = `<iframe src="${embed}" width="800" height="520"></iframe>`;
+    await page.route('**/course.html', (route) =>
+      route.fulfill({
+        contentType: 'text/html',
+        body: `${frame}${frame}<p style="height:3000px">`,
+      }),
+    );
+    await page.goto('./course.html');
+    for (const at of [0, 1]) {
+      const inside = page.locator('iframe').nth(at).contentFrame();
+      await expect(inside.getByRole('status', { name: /leads term/ })).toBeVisible({
+        timeout: 60_000,
+      });
+      await expect(inside.getByText('Another tab')).toBeHidden();
+      await expect(inside.getByRole('button', { name: 'Back to the start' })).toBeVisible();
+    }
+    await page.mouse.move(400, 250);
+    await page.mouse.wheel(0, 100);
+    await expect.poll(async () => page.evaluate(() => scrollY)).toBe(100);
+    const [whole] = await Promise.all([
+      page.waitForEvent('popup'),
+      page
+        .locator('iframe')
+        .first()
+        .contentFrame()
+        .getByRole('button', { name: 'Open the full page' })
+        .click(),
+    ]);
+    await expect(whole.getByRole('button', { name: 'Share' })).toBeVisible({ timeout: 60_000 });
+    expect(whole.url()).toContain('#run=');
+  },
+);
 
-test('inside another page only the stage, the sentence and the tape are there, with a cluster of its own', async ({ page }) => {
+test('inside another page only the stage, the sentence and the tape are there, with a cluster of its own', async ({
+  page,
+}) => {
   await page.goto('./?embed');
-  await expect(page.getByRole('banner').getByRole('status', { name: /leads term/ })).toBeVisible({ timeout: 15_000 });
+  await expect(page.getByRole('banner').getByRole('status', { name: /leads term/ })).toBeVisible({
+    timeout: 15_000,
+  });
   await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
   await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
 
-test('a room that follows a lesson sees whole what is asked while sides are chosen', async ({ page }) => {
+test('a room that follows a lesson sees whole what is asked while sides are chosen', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto('./?lesson=04-leader-dies&beat=3');
   await expect(page.getByText('3 of 6')).toBeVisible({ timeout: 60_000 });

@@ -21,7 +21,8 @@ async function middleOf(locator: Locator): Promise<Spot> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-const discOf = (playground: Playground, name: string): Locator => playground.member(name).locator('.disc');
+const discOf = (playground: Playground, name: string): Locator =>
+  playground.member(name).locator('.disc');
 
 /** Opens the menu of a place by the second button; it opens there. */
 async function menuAt(page: Page, { x, y }: Spot): Promise<Locator> {
@@ -33,14 +34,20 @@ async function menuAt(page: Page, { x, y }: Spot): Promise<Locator> {
 
 /** A place of the stage where nothing is, right of the top member. */
 async function ground(playground: Playground): Promise<Spot> {
-  const [top, right] = [await middleOf(discOf(playground, 'etcd-1')), await middleOf(discOf(playground, 'etcd-2'))];
+  const [top, right] = [
+    await middleOf(discOf(playground, 'etcd-1')),
+    await middleOf(discOf(playground, 'etcd-2')),
+  ];
   return { x: right.x, y: top.y };
 }
 
 /** Draws a line between the top member and the two others. */
 async function cutTopOff(playground: Playground): Promise<void> {
-  const [top, right, left] = await Promise.all(['etcd-1', 'etcd-2', 'etcd-3'].map((name) => middleOf(discOf(playground, name))));
-  if (top === undefined || right === undefined || left === undefined) throw new Error('a member is missing');
+  const [top, right, left] = await Promise.all(
+    ['etcd-1', 'etcd-2', 'etcd-3'].map((name) => middleOf(discOf(playground, name))),
+  );
+  if (top === undefined || right === undefined || left === undefined)
+    throw new Error('a member is missing');
   const { mouse } = playground.page;
   const y = top.y + (right.y - top.y) * 0.55;
   await mouse.move(left.x - 50, y);
@@ -50,10 +57,34 @@ async function cutTopOff(playground: Playground): Promise<void> {
 }
 
 const SIZES = [
-  { name: 'the page', viewport: { width: 1280, height: 800 }, address: './', present: false, phone: false },
-  { name: 'the room', viewport: { width: 1280, height: 800 }, address: './', present: true, phone: false },
-  { name: 'a phone', viewport: { width: 390, height: 844 }, address: './', present: false, phone: true },
-  { name: 'a page inside another one', viewport: { width: 800, height: 520 }, address: './?embed', present: false, phone: false },
+  {
+    name: 'the page',
+    viewport: { width: 1280, height: 800 },
+    address: './',
+    present: false,
+    phone: false,
+  },
+  {
+    name: 'the room',
+    viewport: { width: 1280, height: 800 },
+    address: './',
+    present: true,
+    phone: false,
+  },
+  {
+    name: 'a phone',
+    viewport: { width: 390, height: 844 },
+    address: './',
+    present: false,
+    phone: true,
+  },
+  {
+    name: 'a page inside another one',
+    viewport: { width: 800, height: 520 },
+    address: './?embed',
+    present: false,
+    phone: false,
+  },
 ] as const;
 
 for (const { name, viewport, address, present, phone } of SIZES) {
@@ -74,15 +105,27 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       const line = await playground.timeline.boundingBox();
       await page.mouse.click(label.x, ((line?.y ?? 0) + label.y) / 2);
       await expect.poll(async () => playground.seconds()).toBeCloseTo(2, 1);
-      const step = page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Step', exact: true });
+      const step = page
+        .getByRole('region', { name: 'Time' })
+        .getByRole('button', { name: 'Step', exact: true });
       await playground.stepUntilLater(() => step.click());
       expect(await playground.seconds()).toBeLessThan(4.5);
 
-      await (await menuAt(page, await ground(playground))).getByRole('menuitem', { name: 'Share' }).click();
-      await expect(page.getByRole('dialog').getByRole('textbox', { name: 'A link', exact: true })).toHaveValue(/#run=/);
+      await (
+        await menuAt(page, await ground(playground))
+      )
+        .getByRole('menuitem', { name: 'Share' })
+        .click();
+      await expect(
+        page.getByRole('dialog').getByRole('textbox', { name: 'A link', exact: true }),
+      ).toHaveValue(/#run=/);
       await page.getByRole('button', { name: 'QR code' }).click();
-      const code = await page.getByRole('img', { name: 'The link to this run as a QR code' }).boundingBox();
-      expect(Math.min(code?.width ?? 0, code?.height ?? 0)).toBeGreaterThanOrEqual(Math.min(viewport.width, viewport.height));
+      const code = await page
+        .getByRole('img', { name: 'The link to this run as a QR code' })
+        .boundingBox();
+      expect(Math.min(code?.width ?? 0, code?.height ?? 0)).toBeGreaterThanOrEqual(
+        Math.min(viewport.width, viewport.height),
+      );
       await expect(async () => {
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden({ timeout: 1_000 });
@@ -90,14 +133,25 @@ for (const { name, viewport, address, present, phone } of SIZES) {
 
       const menu = await menuAt(page, await middleOf(discOf(playground, 'etcd-2')));
       await menu.getByRole('menuitem', { name: /^Why/ }).first().click();
-      await expect(page.getByRole('tab', { name: 'Why', selected: true })).toBeInViewport({ ratio: 0.9 });
-      await expect(page.getByRole('heading', { name: /^Why .*etcd-2/ })).toBeInViewport({ ratio: 0.9 });
+      await expect(page.getByRole('tab', { name: 'Why', selected: true })).toBeInViewport({
+        ratio: 0.9,
+      });
+      await expect(page.getByRole('heading', { name: /^Why .*etcd-2/ })).toBeInViewport({
+        ratio: 0.9,
+      });
     });
 
-    test('a drawn cut cuts where it is drawn, and a killed member leaves the election to be seen', async ({ page, playground }) => {
+    test('a drawn cut cuts where it is drawn, and a killed member leaves the election to be seen', async ({
+      page,
+      playground,
+    }) => {
       await cutTopOff(playground);
       await expect(playground.headline).toHaveAccessibleName(/etcd-1 is cut off/);
-      await (await menuAt(page, await ground(playground))).getByRole('menuitem', { name: 'Heal the network' }).click();
+      await (
+        await menuAt(page, await ground(playground))
+      )
+        .getByRole('menuitem', { name: 'Heal the network' })
+        .click();
       await expect(playground.headline).not.toHaveAccessibleName(/cut off/);
       const { leader, term } = await playground.waitForLeader();
       await playground.toMember(leader, 'Kill');
@@ -108,26 +162,37 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       await expect(discs).toHaveCount(3);
       for (const disc of await discs.all()) {
         const { x, y } = await middleOf(disc);
-        expect(await page.evaluate((spot) => document.elementFromPoint(spot.x, spot.y)?.closest('.member-card') === null, { x, y })).toBe(
-          true,
-        );
+        expect(
+          await page.evaluate(
+            (spot) => document.elementFromPoint(spot.x, spot.y)?.closest('.member-card') === null,
+            { x, y },
+          ),
+        ).toBe(true);
       }
     });
 
     test('a put is sent from the menu, and answered', async ({ page, playground }) => {
       const form = async (): Promise<void> => {
         if (await playground.requestForm.isVisible()) return;
-        await (await menuAt(page, await ground(playground))).getByRole('menuitem', { name: 'Send a request' }).click();
+        await (
+          await menuAt(page, await ground(playground))
+        )
+          .getByRole('menuitem', { name: 'Send a request' })
+          .click();
         await expect(playground.requestForm).toBeInViewport({ ratio: 0.9 });
       };
       await form();
       await playground.requestForm.getByLabel('Value').fill('from here');
       await playground.requestForm.getByRole('button', { name: 'Send' }).click();
       await page.keyboard.press('Escape');
-      const run = page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Run', exact: true });
+      const run = page
+        .getByRole('region', { name: 'Time' })
+        .getByRole('button', { name: 'Run', exact: true });
       await run.click();
       await form();
-      await expect(playground.answers.getByRole('listitem').first()).toContainText('OK', { timeout: 30_000 });
+      await expect(playground.answers.getByRole('listitem').first()).toContainText('OK', {
+        timeout: 30_000,
+      });
     });
   });
 }

@@ -22,7 +22,10 @@ async function newCluster(playground: Playground, line: string): Promise<void> {
 
 const said = (page: Page): Locator => page.getByRole('region', { name: 'What the last click ran' });
 
-test('a database over its quota raises an alarm, which is seen, explained and disarmed', async ({ playground, page }) => {
+test('a database over its quota raises an alarm, which is seen, explained and disarmed', async ({
+  playground,
+  page,
+}) => {
   await newCluster(playground, 'play new --nodes 3 --seed 7 --quota-backend-bytes 32768');
   await openView(playground, 'Storage');
   await expect(page.getByText('No alarm.')).toBeVisible();
@@ -30,13 +33,18 @@ test('a database over its quota raises an alarm, which is seen, explained and di
     'etcdserver: mvcc: database space exceeded',
   );
   const alarm = page.getByRole('alert').filter({ hasText: 'NOSPACE' });
-  await expect(alarm).toContainText('The cluster accepts no more writes: compact, defragment each member, then disarm.');
+  await expect(alarm).toContainText(
+    'The cluster accepts no more writes: compact, defragment each member, then disarm.',
+  );
   await alarm.getByRole('button', { name: 'Disarm' }).click();
   await expect(page.getByText('No alarm.')).toBeVisible();
   await expect(await playground.request('put', 'small', { value: '1' })).toContainText('OK');
 });
 
-test('authentication is turned on in the users view: nobody may act without a name then', async ({ playground, page }) => {
+test('authentication is turned on in the users view: nobody may act without a name then', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await page.getByLabel('Pace').selectOption('1');
   await openView(playground, 'Users');
@@ -54,7 +62,9 @@ test('authentication is turned on in the users view: nobody may act without a na
   await expect(said(page)).toContainText('Role root is granted to user root');
   await page.getByRole('button', { name: 'Turn on' }).click();
   await expect(page.getByText('Authentication is on.')).toBeVisible();
-  await expect(await playground.request('put', 'a', { value: '1' })).toContainText('etcdserver: user name is empty');
+  await expect(await playground.request('put', 'a', { value: '1' })).toContainText(
+    'etcdserver: user name is empty',
+  );
   await page.getByLabel('Run commands as').fill('root:secret');
   await page.getByRole('button', { name: 'Turn off' }).click();
   await expect(page.getByText('Authentication is off.')).toBeVisible();
@@ -64,7 +74,9 @@ test('authentication is turned on in the users view: nobody may act without a na
 test('v2 keys are a tree that follows what is set and deleted', async ({ playground, page }) => {
   await playground.open();
   await openView(playground, 'v2 keys');
-  await playground.begin(async () => page.getByRole('button', { name: 'New cluster with the v2 API' }).click());
+  await playground.begin(async () =>
+    page.getByRole('button', { name: 'New cluster with the v2 API' }).click(),
+  );
   await playground.setSpeed('1×');
   await expect(page.getByText('No v2 keys yet.')).toBeVisible({ timeout: 30_000 });
   const form = page.getByRole('form', { name: 'Set' });
@@ -82,7 +94,10 @@ test('v2 keys are a tree that follows what is set and deleted', async ({ playgro
   await expect(page.getByText('No v2 keys yet.')).toBeVisible();
 });
 
-test('a member that defragments says that it answers nothing meanwhile, and for how long', async ({ playground, page }) => {
+test('a member that defragments says that it answers nothing meanwhile, and for how long', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await openView(playground, 'Storage');
   // Event by event: it takes milliseconds.
@@ -90,7 +105,8 @@ test('a member that defragments says that it answers nothing meanwhile, and for 
   await page.getByRole('button', { name: 'Defragment etcd-1' }).click();
   const meanwhile = page.getByText(/^defragmenting: no answers for another [\d.]+ s$/);
   await expect(async () => {
-    if (!(await meanwhile.isVisible())) await page.getByRole('button', { name: 'Step', exact: true }).click();
+    if (!(await meanwhile.isVisible()))
+      await page.getByRole('button', { name: 'Step', exact: true }).click();
     await expect(meanwhile).toBeVisible({ timeout: 1_000 });
   }).toPass({ timeout: 30_000 });
   await playground.setSpeed('1×');

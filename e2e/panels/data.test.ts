@@ -27,17 +27,24 @@ const keyForm = (page: Page): Locator => page.getByRole('form', { name: 'New key
 
 async function putKey(page: Page, key: string, value: string): Promise<void> {
   const form = keyForm(page);
-  if (!(await form.isVisible())) await page.getByRole('button', { name: 'New key' }).first().click();
+  if (!(await form.isVisible()))
+    await page.getByRole('button', { name: 'New key' }).first().click();
   await form.getByLabel('Key').fill(key);
   await form.getByLabel('Value').fill(value);
   await form.getByRole('button', { name: 'Put' }).click();
-  await expect(page.getByRole('region', { name: 'What the last click ran' }).getByRole('status')).toHaveText('done');
+  await expect(
+    page.getByRole('region', { name: 'What the last click ran' }).getByRole('status'),
+  ).toHaveText('done');
 }
 
 /** The line of the last click can be stopped as well, for as long as it runs: it stands below. */
-const stopLoad = (page: Page): Promise<void> => page.getByRole('button', { name: 'Stop', exact: true }).first().click();
+const stopLoad = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'Stop', exact: true }).first().click();
 
-test('a key is put, found in the tree by keyboard, edited and deleted; each step echoes its line', async ({ playground, page }) => {
+test('a key is put, found in the tree by keyboard, edited and deleted; each step echoes its line', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Keys');
   await expect(page.getByText('No keys yet. Put the first one.')).toBeVisible();
   await putKey(page, '/app/name', 'one');
@@ -62,14 +69,18 @@ test('a key is put, found in the tree by keyboard, edited and deleted; each step
 
 test('Watch and Delete act on the exact bytes of a binary key', async ({ playground, page }) => {
   await open(playground, 'Keys');
-  await playground.type(String.raw`printf '%s\n' '' 'put a short' 'put "a\x00b" binary' '' '' | etcdctl txn`);
+  await playground.type(
+    String.raw`printf '%s\n' '' 'put a short' 'put "a\x00b" binary' '' '' | etcdctl txn`,
+  );
   const rows = page.getByRole('tree', { name: 'Keys' }).getByRole('treeitem');
   await expect(rows).toHaveCount(2);
   await rows.filter({ hasText: String.raw`a\x00b` }).click();
   const detail = page.getByRole('region', { name: String.raw`a\x00b` });
   await detail.getByRole('button', { name: 'Watch' }).click();
   await openView(playground, 'Watchers');
-  await expect(page.getByRole('list', { name: 'Watchers' }).locator('strong')).toHaveText(String.raw`a\x00b`);
+  await expect(page.getByRole('list', { name: 'Watchers' }).locator('strong')).toHaveText(
+    String.raw`a\x00b`,
+  );
   await openView(playground, 'Keys');
   await rows.filter({ hasText: String.raw`a\x00b` }).click();
   await detail.getByRole('button', { name: 'Delete' }).click();
@@ -92,7 +103,10 @@ test('a key has its menu, by mouse and by keyboard', async ({ playground, page }
   await expect(row).toBeHidden();
 });
 
-test('a key’s history shows what changed, its end, and the way back', async ({ playground, page }) => {
+test('a key’s history shows what changed, its end, and the way back', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Keys');
   await putKey(page, 'color', 'dark red');
   await putKey(page, 'color', 'dark blue');
@@ -110,7 +124,10 @@ test('a key’s history shows what changed, its end, and the way back', async ({
   await expect(rows.nth(0)).toContainText('dark red');
 });
 
-test('the revision slider shows the store as it was, and etcd’s words for what was compacted', async ({ playground, page }) => {
+test('the revision slider shows the store as it was, and etcd’s words for what was compacted', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Keys');
   for (const value of ['1', '2', '3', '4']) await putKey(page, 'n', value);
   await openView(playground, 'Revisions');
@@ -125,11 +142,16 @@ test('the revision slider shows the store as it was, and etcd’s words for what
   await expect(page.getByText('compacted below 4')).toBeVisible();
   await page.getByRole('textbox', { name: 'Go to' }).fill('2');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('etcdserver: mvcc: required revision has been compacted')).toBeVisible();
+  await expect(
+    page.getByText('etcdserver: mvcc: required revision has been compacted'),
+  ).toBeVisible();
   await expect(page.getByText('This revision is gone')).toBeVisible();
 });
 
-test('a watch runs in a terminal of its own, is listed with its events, and can be stopped', async ({ playground, page }) => {
+test('a watch runs in a terminal of its own, is listed with its events, and can be stopped', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Watchers');
   const form = page.getByRole('form', { name: 'Watch in a terminal' });
   await form.getByLabel('Key', { exact: true }).fill('/w/');
@@ -148,7 +170,10 @@ test('a watch runs in a terminal of its own, is listed with its events, and can 
   await expect(page.getByText('Nobody is watching.')).toBeVisible();
 });
 
-test('a lease counts down at the leader alone, and takes its key with it', async ({ playground, page }) => {
+test('a lease counts down at the leader alone, and takes its key with it', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Leases');
   await page.getByLabel('TTL, s').fill('60');
   await page.getByRole('button', { name: 'Grant', exact: true }).click();
@@ -162,7 +187,11 @@ test('a lease counts down at the leader alone, and takes its key with it', async
   const { leader } = await playground.waitForLeader();
   const follower = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
   await page.getByRole('combobox', { name: 'Ask' }).selectOption(follower);
-  await expect(page.getByText(`${follower} knows the leases but does not count them down: the leader, ${leader}, does.`)).toBeVisible();
+  await expect(
+    page.getByText(
+      `${follower} knows the leases but does not count them down: the leader, ${leader}, does.`,
+    ),
+  ).toBeVisible();
   await expect(leases).toContainText('not counted here');
   await playground.setSpeed('as fast as possible');
   await expect(page.getByText('No leases. Grant one')).toBeVisible({ timeout: 30_000 });
@@ -177,12 +206,18 @@ test('a transaction lights the branch that was taken', async ({ playground, page
   await expect(page.getByText('All comparisons were true: “then” ran.')).toBeVisible();
   await expect(page.getByRole('region', { name: 'then, taken' })).toContainText('OK');
   await expect(page.getByRole('region', { name: 'else, not taken' })).toBeVisible();
-  await page.getByRole('form', { name: 'Transaction' }).getByRole('button', { name: 'Run' }).click();
+  await page
+    .getByRole('form', { name: 'Transaction' })
+    .getByRole('button', { name: 'Run' })
+    .click();
   await expect(page.getByRole('region', { name: 'else, taken' })).toContainText('lock');
   await expect(page.getByRole('region', { name: 'else, taken' })).toContainText('me');
 });
 
-test('a learner is added, started, watched as it catches up, and promoted', async ({ playground, page }) => {
+test('a learner is added, started, watched as it catches up, and promoted', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Members');
   await expect(page.getByText('3 voters: a majority is 2.')).toBeVisible();
   // etcd refuses changes while its members have not been connected for five seconds.
@@ -190,7 +225,9 @@ test('a learner is added, started, watched as it catches up, and promoted', asyn
   const said = page.getByRole('region', { name: 'What the last click ran' }).getByRole('status');
   await expect(said).toHaveText(/done|failed/);
   while ((await said.textContent()) !== 'done') {
-    await expect(page.getByText('Error: etcdserver: unhealthy cluster', { exact: true })).toBeVisible();
+    await expect(
+      page.getByText('Error: etcdserver: unhealthy cluster', { exact: true }),
+    ).toBeVisible();
     await page.waitForTimeout(1000);
     await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
     await expect(said).toHaveText(/done|failed/);
@@ -204,7 +241,10 @@ test('a learner is added, started, watched as it catches up, and promoted', asyn
   await expect(playground.member('etcd-4')).toBeVisible();
 });
 
-test('leadership is handed over, and a dead member is replaced in the right order', async ({ playground, page }) => {
+test('leadership is handed over, and a dead member is replaced in the right order', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Members');
   const { leader, term } = await playground.waitForLeader();
   const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
@@ -229,15 +269,21 @@ test('leadership is handed over, and a dead member is replaced in the right orde
 test('compaction and defragmentation give space back', async ({ playground, page }) => {
   await open(playground, 'Storage');
   await expect(page.getByText('No alarm.')).toBeVisible();
-  const database = page.getByRole('list', { name: 'Storage' }).getByRole('listitem', { name: 'etcd-1' });
-  const fileSize = async (): Promise<number> => Number(/file ([\d.]+) KiB/.exec((await database.textContent()) ?? '')?.[1]);
+  const database = page
+    .getByRole('list', { name: 'Storage' })
+    .getByRole('listitem', { name: 'etcd-1' });
+  const fileSize = async (): Promise<number> =>
+    Number(/file ([\d.]+) KiB/.exec((await database.textContent()) ?? '')?.[1]);
   // About 100 KiB that the second put makes obsolete.
   await playground.type('etcdctl put a "$(seq 1 20000)" && etcdctl put a small && etcdctl get a');
   await expect(playground.output).toContainText(/OK\s*OK\s*a\s*small/);
   await expect(page.getByRole('form', { name: 'Compact' })).toContainText('--physical 3');
   await expect.poll(fileSize).toBeGreaterThan(100);
 
-  await page.getByRole('form', { name: 'Compact' }).getByRole('button', { name: 'Compact' }).click();
+  await page
+    .getByRole('form', { name: 'Compact' })
+    .getByRole('button', { name: 'Compact' })
+    .click();
   const said = page.getByRole('region', { name: 'What the last click ran' });
   await expect(said).toContainText(/compacted revision \d/);
   // Only defragmentation shrinks the file.
@@ -247,13 +293,18 @@ test('compaction and defragmentation give space back', async ({ playground, page
   await expect.poll(fileSize).toBeLessThan(50);
 });
 
-test('a load runs, is measured, survives a leader’s death in its figures, and stops', async ({ playground, page }) => {
+test('a load runs, is measured, survives a leader’s death in its figures, and stops', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Load');
   await expect(page.getByText('No load yet.')).toBeVisible();
   // Few enough that a busy machine keeps up with the pace: an outcome is unknown some seconds after the leader's death.
   await page.getByRole('form', { name: 'Load' }).getByLabel('Requests per second').fill('20');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(page.getByRole('img', { name: /^Answers per second: now [1-9]/ })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole('img', { name: /^Answers per second: now [1-9]/ })).toBeVisible({
+    timeout: 30_000,
+  });
   await expect(page.getByRole('img', { name: /^Latency: now/ })).toBeVisible();
   await expect(playground.lastLine).toHaveText(/^play traffic start --clients 4 --rate 20/);
   const { leader } = await playground.waitForLeader();
@@ -261,13 +312,22 @@ test('a load runs, is measured, survives a leader’s death in its figures, and 
   await playground.setSpeed('as fast as possible');
   await openView(playground, 'Load');
   await expect
-    .poll(async () => Number(await page.getByRole('row', { name: /^All/ }).getByRole('cell').nth(2).textContent()), { timeout: 40_000 })
+    .poll(
+      async () =>
+        Number(
+          await page.getByRole('row', { name: /^All/ }).getByRole('cell').nth(2).textContent(),
+        ),
+      { timeout: 40_000 },
+    )
     .toBeGreaterThan(0);
   await stopLoad(page);
   await expect(page.getByRole('status').getByText('stopped')).toBeVisible();
 });
 
-test('users, roles and v2 keys stay out of sight until they are asked for', async ({ playground, page }) => {
+test('users, roles and v2 keys stay out of sight until they are asked for', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Keys');
   const buttons = page.getByRole('navigation', { name: 'Data views' });
   await expect(buttons.getByRole('button', { name: 'Users' })).toBeHidden();
@@ -283,10 +343,15 @@ test('users, roles and v2 keys stay out of sight until they are asked for', asyn
   await expect(page.getByText('This cluster runs without --enable-v2.')).toBeVisible();
 });
 
-test('the quorum is asked, and does not answer without a majority', async ({ playground, page }) => {
+test('the quorum is asked, and does not answer without a majority', async ({
+  playground,
+  page,
+}) => {
   await open(playground, 'Keys');
   await putKey(page, 'k', 'v');
-  await page.getByRole('combobox', { name: 'Read' }).selectOption({ label: 'through the quorum (linearizable)' });
+  await page
+    .getByRole('combobox', { name: 'Read' })
+    .selectOption({ label: 'through the quorum (linearizable)' });
   await expect(page.getByText('A majority confirmed revision 2 for this read.')).toBeVisible();
   await expect(page.getByRole('treeitem').filter({ hasText: 'k' })).toBeVisible();
   await playground.toMember('etcd-2', 'Kill');
@@ -294,7 +359,9 @@ test('the quorum is asked, and does not answer without a majority', async ({ pla
   await openView(playground, 'Keys');
   await page.getByRole('combobox', { name: 'Ask' }).selectOption('etcd-1');
   await expect(page.getByRole('treeitem').filter({ hasText: 'k' })).toBeVisible();
-  await page.getByRole('combobox', { name: 'Read' }).selectOption({ label: 'through the quorum (linearizable)' });
+  await page
+    .getByRole('combobox', { name: 'Read' })
+    .selectOption({ label: 'through the quorum (linearizable)' });
   await expect(page.getByText('The quorum did not answer:')).toBeVisible({ timeout: 30_000 });
 });
 
@@ -304,39 +371,82 @@ test('axe finds nothing in any data view', async ({ playground, page }) => {
   await putKey(page, '/a/b', '{"x":1}');
   await page.getByRole('treeitem').filter({ hasText: 'b' }).last().click();
   await page.getByRole('button', { name: 'History' }).click();
-  for (const view of ['Keys', 'Revisions', 'Watchers', 'Leases', 'Transaction', 'Members', 'Storage', 'Load', 'Users', 'v2 keys']) {
+  for (const view of [
+    'Keys',
+    'Revisions',
+    'Watchers',
+    'Leases',
+    'Transaction',
+    'Members',
+    'Storage',
+    'Load',
+    'Users',
+    'v2 keys',
+  ]) {
     await openView(playground, view);
     if (view === 'Leases') await page.getByRole('button', { name: 'Grant', exact: true }).click();
     if (view === 'Transaction') {
-      await page.getByRole('form', { name: 'Transaction' }).getByRole('button', { name: 'Run' }).click();
+      await page
+        .getByRole('form', { name: 'Transaction' })
+        .getByRole('button', { name: 'Run' })
+        .click();
       await expect(page.getByRole('region', { name: 'then, taken' })).toBeVisible();
     }
     if (view === 'Load') {
       await page.getByRole('button', { name: 'Start', exact: true }).click();
-      await expect(page.getByRole('img', { name: /^Latency: now/ })).toBeVisible({ timeout: 20_000 });
+      await expect(page.getByRole('img', { name: /^Latency: now/ })).toBeVisible({
+        timeout: 20_000,
+      });
       await stopLoad(page);
     }
     await page.waitForTimeout(300);
     // What is around it is the same each time.
-    expect(await findingsInBothThemes(page, view === 'Keys' ? undefined : '.data-view'), view).toEqual([]);
+    expect(
+      await findingsInBothThemes(page, view === 'Keys' ? undefined : '.data-view'),
+      view,
+    ).toEqual([]);
   }
 });
 
-test('on a phone every data view fits, and its buttons are as large as a finger', async ({ playground, page }) => {
+test('on a phone every data view fits, and its buttons are as large as a finger', async ({
+  playground,
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(playground, 'Keys');
-  for (const view of ['Keys', 'Revisions', 'Watchers', 'Leases', 'Transaction', 'Members', 'Storage', 'Load', 'Users', 'v2 keys']) {
+  for (const view of [
+    'Keys',
+    'Revisions',
+    'Watchers',
+    'Leases',
+    'Transaction',
+    'Members',
+    'Storage',
+    'Load',
+    'Users',
+    'v2 keys',
+  ]) {
     await openView(playground, view);
     await expect(page.locator('.data-view')).toBeVisible();
     await expect
-      .poll(async () => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth), { message: view })
+      .poll(
+        async () =>
+          page.evaluate(
+            () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+          ),
+        { message: view },
+      )
       .toBeLessThanOrEqual(0);
     const small = async (): Promise<readonly (string | null)[]> =>
       page
         .getByRole('region', { name: 'Details' })
         .locator('.data-tabs button, .data-view button, .data-view select')
         .evaluateAll((all) =>
-          all.filter((one) => one.getClientRects().length > 0 && one.getBoundingClientRect().height < 44).map((one) => one.textContent),
+          all
+            .filter(
+              (one) => one.getClientRects().length > 0 && one.getBoundingClientRect().height < 44,
+            )
+            .map((one) => one.textContent),
         );
     await expect.poll(small, { message: view }).toEqual([]);
   }

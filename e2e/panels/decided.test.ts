@@ -24,7 +24,9 @@ test('an election was decided by the death of the leader, and by the timeouts th
   // The way back of the answer is no garbage.
   await page.requestGC();
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
-  await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', { timeout: 120_000 });
+  await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', {
+    timeout: 120_000,
+  });
   await expect(answer.getByRole('table', { name: 'with everything done later' })).toBeAttached();
   await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
   await death.getByRole('button', { name: 'Go to just before' }).click();
@@ -41,7 +43,13 @@ test('a fallen guarantee is asked about where it is told, on a phone too, and th
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.openCluster(1, { broken: ['compact-tombstone'] });
-  for (const line of ['etcdctl put a 1', 'etcdctl del a', 'etcdctl compact 3', 'etcdctl watch a --rev=3 &', 'etcdctl put a 2'])
+  for (const line of [
+    'etcdctl put a 1',
+    'etcdctl del a',
+    'etcdctl compact 3',
+    'etcdctl watch a --rev=3 &',
+    'etcdctl put a 2',
+  ])
     await playground.type(line);
   await playground.openPanel('Details');
   await page.getByRole('tab', { name: 'Safety' }).click();
@@ -51,20 +59,30 @@ test('a fallen guarantee is asked about where it is told, on a phone too, and th
   await answer.getByRole('button', { name: 'Cancel' }).click();
   await expect(answer).toBeHidden();
   await ask.click();
-  await expect(answer.getByRole('listitem').first()).toContainText('by this command: etcdctl compact 3', { timeout: 120_000 });
+  await expect(answer.getByRole('listitem').first()).toContainText(
+    'by this command: etcdctl compact 3',
+    { timeout: 120_000 },
+  );
   await expect(page.locator('.timeline-decided')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test('a scenario sends its reader to ask, and has the answer in its panel', async ({ playground, page }) => {
+test('a scenario sends its reader to ask, and has the answer in its panel', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
   await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-  const scenario = page.getByRole('dialog', { name: 'Scenarios' }).getByRole('listitem', { name: 'Decided long in advance' });
+  const scenario = page
+    .getByRole('dialog', { name: 'Scenarios' })
+    .getByRole('listitem', { name: 'Decided long in advance' });
   await scenario.getByRole('button', { name: 'Open' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });
   await panel.getByRole('button', { name: 'When was it decided?' }).click();
-  await expect(panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' })).toBeVisible({ timeout: 120_000 });
+  await expect(
+    panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' }),
+  ).toBeVisible({ timeout: 120_000 });
   expect(await findings(page)).toEqual([]);
 });

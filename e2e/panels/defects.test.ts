@@ -3,7 +3,10 @@
 import { DEFECT_IDS } from '../../src/protocol/defects.ts';
 import { expect, test } from '../support/playground.ts';
 
-test('a defect of etcd is opened from the list, and says where it was reported', async ({ playground, page }) => {
+test('a defect of etcd is opened from the list, and says where it was reported', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
   await page.getByRole('button', { name: 'etcd defects and surprises, as short runs' }).click();

@@ -55,7 +55,9 @@ test.describe('a lesson', () => {
     await lesson.isSeen();
     await expect(lesson.answer('All five must vote')).toContainText('This did not happen.');
     await expect(lesson.answer('Three of five')).toContainText('This is what happened.');
-    await expect(lesson.panel.getByText('Three of five is more than half.')).toBeInViewport({ ratio: 1 });
+    await expect(lesson.panel.getByText('Three of five is more than half.')).toBeInViewport({
+      ratio: 1,
+    });
     await lesson.next.click();
     await lesson.isAt(4);
   });
@@ -66,10 +68,15 @@ test.describe('a lesson', () => {
     await lesson.isSeen();
     await expect(lesson.panel.getByRole('button', { name: 'All lessons' })).toBeVisible();
     await lesson.panel.getByRole('button', { name: 'Next: How many members?' }).click();
-    await expect(lesson.panel).toContainText('Two machines, two copies of everything', { timeout: 60_000 });
+    await expect(lesson.panel).toContainText('Two machines, two copies of everything', {
+      timeout: 60_000,
+    });
   });
 
-  test('is answered by keyboard alone, and goes on at its beat after a reload', async ({ playground, page }) => {
+  test('is answered by keyboard alone, and goes on at its beat after a reload', async ({
+    playground,
+    page,
+  }) => {
     const lesson = new Lesson(page);
     await lesson.open('04-leader-dies', 4);
     await page.keyboard.press('3');
@@ -89,10 +96,21 @@ test.describe('a lesson', () => {
 
   // What is pressed at each beat; Enter goes on to the next.
   for (const { name, title, beats } of [
-    { name: '01-one-is-not-enough', title: 'Why the waiting time is random', beats: ['', '1k', '2', '', '3k', '2', '3r', ''] },
-    { name: '02-random-timeouts', title: 'The first election', beats: ['', '2', '2', 'leader', ''] },
+    {
+      name: '01-one-is-not-enough',
+      title: 'Why the waiting time is random',
+      beats: ['', '1k', '2', '', '3k', '2', '3r', ''],
+    },
+    {
+      name: '02-random-timeouts',
+      title: 'The first election',
+      beats: ['', '2', '2', 'leader', ''],
+    },
   ])
-    test(`is done from its first beat to its last by keyboard alone: ${name}`, async ({ playground, page }) => {
+    test(`is done from its first beat to its last by keyboard alone: ${name}`, async ({
+      playground,
+      page,
+    }) => {
       const lesson = new Lesson(page);
       await lesson.open(name);
       for (const [at, keys] of beats.entries()) {
@@ -109,7 +127,10 @@ test.describe('a lesson', () => {
       await expect(lesson.panel).toContainText(title, { timeout: 60_000 });
     });
 
-  test('has a drill that is solved by typing, and shows how it was done', async ({ playground, page }) => {
+  test('has a drill that is solved by typing, and shows how it was done', async ({
+    playground,
+    page,
+  }) => {
     const lesson = new Lesson(page);
     await lesson.open('33-remove-the-leader', 3);
     await playground.type('etcdctl move-leader 72ab37cc61e2023b');
@@ -118,7 +139,12 @@ test.describe('a lesson', () => {
   });
 
   for (const { name, beat, choice, because } of [
-    { name: '09-any-member-will-do', beat: 2, choice: 'etcd-2 passes it on', because: 'The write took one step more' },
+    {
+      name: '09-any-member-will-do',
+      beat: 2,
+      choice: 'etcd-2 passes it on',
+      because: 'The write took one step more',
+    },
     {
       name: '15-shorter-log-cannot-win',
       beat: 3,
@@ -134,7 +160,9 @@ test.describe('a lesson', () => {
       await expect(told.getByRole('heading', { level: 2 })).toBeVisible();
       await answers.getByRole('button', { name: choice }).press('Enter');
       await lesson.isSeen();
-      await expect(answers.getByRole('button', { name: choice, pressed: true })).toHaveAccessibleName(/This is what happened\.$/);
+      await expect(
+        answers.getByRole('button', { name: choice, pressed: true }),
+      ).toHaveAccessibleName(/This is what happened\.$/);
       await expect(told).toContainText(because);
     });
 
@@ -167,7 +195,9 @@ test.describe('a lesson', () => {
     await page.goto('./');
     await page.getByRole('button', { name: 'Course', exact: true }).click();
     await page.getByRole('button', { name: 'For class: print the plan' }).first().click();
-    await expect(page.getByRole('heading', { name: /One machine is not enough/ })).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByRole('heading', { name: /One machine is not enough/ })).toBeVisible({
+      timeout: 60_000,
+    });
     const code = page.getByRole('img', { name: /QR code/ }).first();
     await expect(code.locator('rect')).toHaveCSS('fill', 'rgb(255, 255, 255)');
     await expect(code.locator('path')).toHaveCSS('fill', 'rgb(0, 0, 0)');
@@ -207,7 +237,10 @@ test.describe('a lesson', () => {
     await expect(lesson.panel).toContainText('This is what happened.', { timeout: 60_000 });
   });
 
-  test('is left at any beat: the cluster stays, and the way back is at hand', async ({ playground, page }) => {
+  test('is left at any beat: the cluster stays, and the way back is at hand', async ({
+    playground,
+    page,
+  }) => {
     const lesson = new Lesson(page);
     await lesson.open('04-leader-dies', 4);
     await lesson.panel.getByRole('button', { name: /^Leave/ }).click();
@@ -218,7 +251,10 @@ test.describe('a lesson', () => {
     await lesson.isAt(4);
   });
 
-  test('that is broken says where, and leaves the cluster as it is', async ({ playground, page }) => {
+  test('that is broken says where, and leaves the cluster as it is', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const run = (await playground.runLine.textContent()) ?? '';
     const file = join(mkdtempSync(join(tmpdir(), 'lesson-')), 'mine.play');

@@ -9,13 +9,20 @@ async function openQuestion(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Can this happen?' });
 }
 
-test('a drawn state is answered by a run that leads there, or by the rule that forbids it', async ({ playground, page }) => {
+test('a drawn state is answered by a run that leads there, or by the rule that forbids it', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   const dialog = await openQuestion(page);
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });
-  await dialog.getByRole('combobox', { name: 'Draw an example…' }).selectOption('A log whose terms decrease');
+  await dialog
+    .getByRole('combobox', { name: 'Draw an example…' })
+    .selectOption('A log whose terms decrease');
   await ask.click();
-  await expect(dialog).toContainText('No. Terms never decrease within a log. Entry 4 of S1 is from term 2');
+  await expect(dialog).toContainText(
+    'No. Terms never decrease within a log. Entry 4 of S1 is from term 2',
+  );
   await expect(dialog.getByRole('img', { name: 'S1, entry 4: term 2' })).toBeVisible();
   // By keyboard: the entry that is wrong, and the one after it.
   await dialog.getByRole('button', { name: 'S1, entry 3: term 3' }).focus();
@@ -23,12 +30,11 @@ test('a drawn state is answered by a run that leads there, or by the rule that f
   await page.keyboard.press('4');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Delete');
-  await expect(dialog.getByRole('group', { name: 'S1', exact: true }).getByRole('button', { name: /entry \d/ })).toHaveText([
-    '1',
-    '1',
-    '3',
-    '4',
-  ]);
+  await expect(
+    dialog
+      .getByRole('group', { name: 'S1', exact: true })
+      .getByRole('button', { name: /entry \d/ }),
+  ).toHaveText(['1', '1', '3', '4']);
   await ask.click();
   await expect(dialog).toContainText('Yes. This run leads there:');
   await dialog.getByRole('button', { name: 'Play this run' }).click();
@@ -41,17 +47,23 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
   await playground.open();
   const dialog = await openQuestion(page);
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });
-  await dialog.getByRole('combobox', { name: 'Draw an example…' }).selectOption('Two leaders at once');
+  await dialog
+    .getByRole('combobox', { name: 'Draw an example…' })
+    .selectOption('Two leaders at once');
   await dialog.getByRole('checkbox', { name: 'S2 is dead' }).click();
   await ask.click();
-  await expect(dialog).toContainText('No. A dead member does not lead. S2 is dead but leads term 3');
+  await expect(dialog).toContainText(
+    'No. A dead member does not lead. S2 is dead but leads term 3',
+  );
   await dialog.getByRole('combobox', { name: 'Role of S2' }).selectOption('in term 3');
   // By keyboard.
   await dialog.getByRole('checkbox', { name: 'S3 is dead' }).focus();
   await page.keyboard.press('Space');
   await dialog.getByRole('combobox', { name: 'Role of S3' }).selectOption('in term 4');
   await ask.click();
-  await expect(dialog).toContainText('S3 moves to term 4: it asks for votes, but nobody hears it.S2, S3 die.');
+  await expect(dialog).toContainText(
+    'S3 moves to term 4: it asks for votes, but nobody hears it.S2, S3 die.',
+  );
   await dialog.getByRole('button', { name: 'Play this run' }).click();
   await expect(dialog).toBeHidden();
   // The run ends as it was drawn, and is drawn so again.
@@ -59,7 +71,8 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
   await page.getByRole('combobox', { name: /command/i }).fill('Can this happen');
   await page.keyboard.press('Enter');
   await dialog.getByRole('button', { name: 'Draw the running cluster' }).click();
-  for (const name of ['etcd-2', 'etcd-3']) await expect(dialog.getByRole('checkbox', { name: `${name} is dead` })).toBeChecked();
+  for (const name of ['etcd-2', 'etcd-3'])
+    await expect(dialog.getByRole('checkbox', { name: `${name} is dead` })).toBeChecked();
   await expect(dialog.getByRole('checkbox', { name: 'etcd-1 is dead' })).not.toBeChecked();
   await expect(dialog.getByRole('combobox', { name: 'Role of etcd-1' })).toHaveValue(/^\d+$/);
   await expect(dialog.getByRole('combobox', { name: 'Role of etcd-3' })).toHaveValue(/^in \d+$/);
@@ -81,10 +94,14 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a scenario sends its reader to ask, with a state that only a star forbids', async ({ page }) => {
+test('a scenario sends its reader to ask, with a state that only a star forbids', async ({
+  page,
+}) => {
   await page.goto('./?lesson=two-pasts&beat=2');
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('Two logs disagree, and nothing is wrong.', { timeout: 60_000 });
+  await expect(panel).toContainText('Two logs disagree, and nothing is wrong.', {
+    timeout: 60_000,
+  });
   await panel.getByRole('button', { name: 'Can this happen?' }).click();
   const dialog = page.getByRole('dialog', { name: 'Can this happen?' });
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });

@@ -17,7 +17,9 @@ const requests = (page: Page): Locator => page.locator('.safety .history tbody t
 
 test('a reload keeps the requests and the number of checks', async ({ page, playground }) => {
   await playground.open();
-  await playground.type('etcdctl put a 1; etcdctl put b 2; etcdctl put c 3; sleep 7; echo "$((6 * 7)) done"');
+  await playground.type(
+    'etcdctl put a 1; etcdctl put b 2; etcdctl put c 3; sleep 7; echo "$((6 * 7)) done"',
+  );
   await expect(playground.output).toContainText('42 done', { timeout: 60_000 });
   await playground.pause();
   const panel = await openSafety(playground);
@@ -32,10 +34,19 @@ test('a reload keeps the requests and the number of checks', async ({ page, play
   await expect(panel.getByRole('status')).toHaveText(verdict);
 });
 
-test('a link shows requests from long before its time, and states the limits of the panel', async ({ page, playground }) => {
-  const commands = [1, 2, 3].map((second) => etcdctlAt(second * 1_000_000, 'put', `key-${second}`, 'value'));
-  await page.goto(`./#${standingLink({ ...newRunSpec(7, defaultRunOptions()), commands }, 20_000_000, {})}`);
-  await expect(playground.timeline).toHaveAttribute('aria-valuetext', /^20\.000/, { timeout: 60_000 });
+test('a link shows requests from long before its time, and states the limits of the panel', async ({
+  page,
+  playground,
+}) => {
+  const commands = [1, 2, 3].map((second) =>
+    etcdctlAt(second * 1_000_000, 'put', `key-${second}`, 'value'),
+  );
+  await page.goto(
+    `./#${standingLink({ ...newRunSpec(7, defaultRunOptions()), commands }, 20_000_000, {})}`,
+  );
+  await expect(playground.timeline).toHaveAttribute('aria-valuetext', /^20\.000/, {
+    timeout: 60_000,
+  });
   const panel = await openSafety(playground);
   await expect(requests(page)).toHaveCount(3);
   await expect(panel).toContainText('Shows up to 40 requests from the last 60 s.');

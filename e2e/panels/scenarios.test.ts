@@ -5,7 +5,10 @@ import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
-test('a scenario is found by its name, opens just before what it shows, and says what that was', async ({ playground, page }) => {
+test('a scenario is found by its name, opens just before what it shows, and says what that was', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await expect(page.getByText('Scenarios')).toBeHidden();
   await page.keyboard.press('Control+k');
@@ -15,7 +18,9 @@ test('a scenario is found by its name, opens just before what it shows, and says
   const scenario = dialog.getByRole('listitem', { name: 'The leader dies' });
   await expect(scenario).toContainText('asks for votes and leads the next term');
   await scenario.getByRole('button', { name: 'QR code' }).click();
-  await expect(scenario.getByRole('img', { name: 'The link to “The leader dies” as a QR code' })).toBeVisible();
+  await expect(
+    scenario.getByRole('img', { name: 'The link to “The leader dies” as a QR code' }),
+  ).toBeVisible();
   expect(await findings(page)).toEqual([]);
   // The code fills the screen; Escape puts it away, and nothing else.
   await page.keyboard.press('Escape');
@@ -28,7 +33,9 @@ test('a scenario is found by its name, opens just before what it shows, and says
   await expect(panel.getByText('etcdctl get a')).toBeVisible({ timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel).toContainText('Another member leads the next term');
-  await expect(panel.getByRole('button', { name: 'Next: Two leaders' })).toBeEnabled({ timeout: 30_000 });
+  await expect(panel.getByRole('button', { name: 'Next: Two leaders' })).toBeEnabled({
+    timeout: 30_000,
+  });
 });
 
 test(
@@ -43,10 +50,15 @@ test(
     await playground.open();
     await page.getByRole('button', { name: 'Help' }).click();
     await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-    await page.getByRole('dialog', { name: 'Scenarios' }).getByRole('button', { name: 'Close' }).click();
+    await page
+      .getByRole('dialog', { name: 'Scenarios' })
+      .getByRole('button', { name: 'Close' })
+      .click();
     await page.getByRole('button', { name: 'Share' }).click();
     await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-    const scenario = page.getByRole('dialog', { name: 'Scenarios' }).getByRole('listitem', { name: 'A rule is broken' });
+    const scenario = page
+      .getByRole('dialog', { name: 'Scenarios' })
+      .getByRole('listitem', { name: 'A rule is broken' });
     await scenario.getByRole('button', { name: 'Copy the link' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
     const link = (await page.evaluate(() => (globalThis as { copied?: string }).copied)) ?? '';

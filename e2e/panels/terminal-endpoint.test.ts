@@ -19,7 +19,10 @@ test.describe('a terminal', () => {
     await expect(page.getByText('etcd-2 $').last()).toBeVisible();
   });
 
-  test('has the keyboard when a key opens it, on a narrow page too', async ({ playground, page }) => {
+  test('has the keyboard when a key opens it, on a narrow page too', async ({
+    playground,
+    page,
+  }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await playground.open();
     await page.keyboard.press('t');
@@ -29,19 +32,23 @@ test.describe('a terminal', () => {
     await expect(input).toHaveValue('play status');
   });
 
-  test('takes no key of the page while it is being loaded', FRESH_BROWSER, async ({ playground, page }) => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
-    await page.route(/\/assets\/Terminal-[^/]*\.js$/, async (route) => {
-      await held;
-      await route.continue();
-    });
-    await playground.open();
-    await page.keyboard.press('1');
-    await page.keyboard.press('t');
-    await page.keyboard.press('k');
-    release();
-    await expect(page.getByRole('textbox', { name: 'Command line' })).toBeFocused();
-    await expect(playground.member('etcd-1')).toHaveAccessibleName(/, up$/);
-  });
+  test(
+    'takes no key of the page while it is being loaded',
+    FRESH_BROWSER,
+    async ({ playground, page }) => {
+      let release = (): void => undefined;
+      const held = new Promise<void>((resolve) => (release = resolve));
+      await page.route(/\/assets\/Terminal-[^/]*\.js$/, async (route) => {
+        await held;
+        await route.continue();
+      });
+      await playground.open();
+      await page.keyboard.press('1');
+      await page.keyboard.press('t');
+      await page.keyboard.press('k');
+      release();
+      await expect(page.getByRole('textbox', { name: 'Command line' })).toBeFocused();
+      await expect(playground.member('etcd-1')).toHaveAccessibleName(/, up$/);
+    },
+  );
 });

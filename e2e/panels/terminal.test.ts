@@ -15,14 +15,18 @@ test.describe('the terminal', () => {
     await playground.type('etcdctl get foo');
     await expect(playground.output).toContainText(/get foo\s*foo\s*bar/);
     await playground.type('etcdctl get foo -w json');
-    await expect(playground.output).toContainText('"key":"Zm9v","create_revision":2,"mod_revision":2,"version":1,"value":"YmFy"');
+    await expect(playground.output).toContainText(
+      '"key":"Zm9v","create_revision":2,"mod_revision":2,"version":1,"value":"YmFy"',
+    );
     await playground.type('etcdctl del foo');
     await expect(playground.output).toContainText(/etcdctl del foo\s*1/);
   });
 
   test('prints the members with the ids of the documentation', async ({ playground }) => {
     await playground.type('etcdctl member list');
-    await expect(playground.output).toContainText('47a42fb96a975854, started, etcd-1, http://127.0.0.1:2380, http://127.0.0.1:2379, false');
+    await expect(playground.output).toContainText(
+      '47a42fb96a975854, started, etcd-1, http://127.0.0.1:2380, http://127.0.0.1:2379, false',
+    );
     await playground.type('etcdctl endpoint status -w table');
     await expect(playground.output).toContainText('| 127.0.0.1:2379 | 47a42fb96a975854 |');
   });
@@ -67,7 +71,10 @@ test.describe('the terminal', () => {
     await expect(input).toHaveValue('play status');
   });
 
-  test('goes on in the next line until a command is whole, or until Ctrl-C', async ({ playground, page }) => {
+  test('goes on in the next line until a command is whole, or until Ctrl-C', async ({
+    playground,
+    page,
+  }) => {
     await playground.type('for i in 1 2; do');
     await playground.type('etcdctl put k$i v$i');
     await playground.type('done');
@@ -78,7 +85,10 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText(/grep k2\s*k2/);
   });
 
-  test('completes words with Tab, and finds typed lines with Ctrl-R', async ({ playground, page }) => {
+  test('completes words with Tab, and finds typed lines with Ctrl-R', async ({
+    playground,
+    page,
+  }) => {
     await playground.type('etcdctl put food 1');
     await expect(playground.output).toContainText('OK');
     const input = page.getByRole('textbox', { name: 'Command line' });
@@ -110,8 +120,12 @@ test.describe('the terminal', () => {
     const first = page.getByRole('textbox', { name: 'Command line, terminal 1' });
     await first.fill('etcdctl put foo beside');
     await first.press('Enter');
-    await expect(page.getByRole('log', { name: 'Terminal output, terminal 1' })).toContainText('OK');
-    await expect(page.getByRole('log', { name: 'Terminal output, terminal 2' })).toContainText(/PUT\s*foo\s*beside/);
+    await expect(page.getByRole('log', { name: 'Terminal output, terminal 1' })).toContainText(
+      'OK',
+    );
+    await expect(page.getByRole('log', { name: 'Terminal output, terminal 2' })).toContainText(
+      /PUT\s*foo\s*beside/,
+    );
     await second.focus();
     await more.click();
     await expect(page.getByRole('menuitemcheckbox', { name: 'Side by side' })).toBeChecked();
@@ -119,15 +133,23 @@ test.describe('the terminal', () => {
     await expect(second).toBeHidden();
   });
 
-  test('takes a pasted example with its prompts and what it printed', async ({ playground, page }) => {
+  test('takes a pasted example with its prompts and what it printed', async ({
+    playground,
+    page,
+  }) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.evaluate(() => navigator.clipboard.writeText('$ etcdctl put foo bar\nOK\n$ etcdctl get foo\nfoo\nbar\n'));
+    await page.evaluate(() =>
+      navigator.clipboard.writeText('$ etcdctl put foo bar\nOK\n$ etcdctl get foo\nfoo\nbar\n'),
+    );
     await page.getByRole('textbox', { name: 'Command line' }).focus();
     await page.keyboard.press('Control+v');
     await expect(playground.output).toContainText(/OK\s*foo\s*bar/);
   });
 
-  test('has one row of words, and the rest in a menu for the keyboard alone', async ({ playground, page }) => {
+  test('has one row of words, and the rest in a menu for the keyboard alone', async ({
+    playground,
+    page,
+  }) => {
     const header = playground.terminal.locator('header');
     await playground.type('etcdctl put foo bar');
     await expect(playground.output).toContainText('OK');
@@ -141,7 +163,8 @@ test.describe('the terminal', () => {
     const saved = page.waitForEvent('download');
     await page.keyboard.press('Enter');
     const chunks: Buffer[] = [];
-    for await (const chunk of await (await saved).createReadStream()) chunks.push(Buffer.from(chunk as Uint8Array)); // a stream of bytes
+    for await (const chunk of await (await saved).createReadStream())
+      chunks.push(Buffer.from(chunk as Uint8Array)); // a stream of bytes
     expect(Buffer.concat(chunks).toString()).toMatch(/ \$ etcdctl put foo bar\nOK\n/);
     await expect(more).toBeFocused();
     await page.keyboard.press('Enter');
@@ -150,7 +173,10 @@ test.describe('the terminal', () => {
     await expect(more).toBeFocused();
   });
 
-  test('plays a script file of the visitor’s in the place of the cluster', async ({ playground, page }) => {
+  test('plays a script file of the visitor’s in the place of the cluster', async ({
+    playground,
+    page,
+  }) => {
     const chosen = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: 'More terminal actions' }).click();
     await page.getByRole('menuitem', { name: 'Play a script…' }).click();
@@ -167,7 +193,10 @@ test.describe('the terminal', () => {
     await expect(voice).toHaveText('few');
   });
 
-  test('offers to run when a command needs time and time is paused', async ({ playground, page }) => {
+  test('offers to run when a command needs time and time is paused', async ({
+    playground,
+    page,
+  }) => {
     await playground.pause();
     await playground.type('etcdctl put foo later');
     await expect(page.getByText('Time is paused. Run it to get an answer.')).toBeVisible();
@@ -175,12 +204,18 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText('OK');
   });
 
-  test('shows a member that fails a check of its own, with a report that carries the run', async ({ playground, page }) => {
+  test('shows a member that fails a check of its own, with a report that carries the run', async ({
+    playground,
+    page,
+  }) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     // Its log is gone and it joins again as itself; but the leader knows what it had: no such member may go on (paper
     // §5.1: stable storage).
     const victim = 'etcd-2';
-    const initialCluster = ['2380', '2480', '2580'].map((port, i) => ({ name: `etcd-${i + 1}`, peerUrls: [`http://127.0.0.1:${port}`] }));
+    const initialCluster = ['2380', '2480', '2580'].map((port, i) => ({
+      name: `etcd-${i + 1}`,
+      peerUrls: [`http://127.0.0.1:${port}`],
+    }));
     const flags = {
       name: victim,
       dataDir: `${victim}.etcd`,
@@ -199,7 +234,9 @@ test.describe('the terminal', () => {
     };
     await playground.begin(async () => page.goto(`./#${runToFragment(spec)}`));
     await playground.setSpeed('10×');
-    const told = new RegExp(String.raw`^${victim} stopped on a failed check: tocommit\(\d+\) is out of range`);
+    const told = new RegExp(
+      String.raw`^${victim} stopped on a failed check: tocommit\(\d+\) is out of range`,
+    );
     await expect(page.getByText(told)).toBeVisible({ timeout: 15_000 });
     await expect(playground.member(victim)).toHaveAccessibleName(/crashed/);
     await page.getByRole('button', { name: 'Copy the report' }).click();
@@ -228,7 +265,9 @@ test.describe('the terminal on a phone', () => {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     }
-    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    const overflow = await page.evaluate(
+      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    );
     expect(overflow).toBeLessThanOrEqual(0);
     const input = page.getByRole('textbox', { name: 'Command line' });
     const press = (name: string): Promise<void> => bar.getByRole('button', { name }).tap();
@@ -247,7 +286,9 @@ test.describe('the terminal on a phone', () => {
     await press('Next line');
     await expect(input).toHaveValue('');
     await playground.type('etcdctl watch food');
-    await expect(playground.terminal.getByRole('button', { name: 'Interrupt', exact: true })).toBeVisible();
+    await expect(
+      playground.terminal.getByRole('button', { name: 'Interrupt', exact: true }),
+    ).toBeVisible();
     await press('Interrupt (Ctrl-C)');
     await playground.type('echo free');
     await expect(playground.output).toContainText(/echo free\s*free/);
@@ -256,7 +297,10 @@ test.describe('the terminal on a phone', () => {
 
 test.describe('the terminal for all', () => {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`axe finds nothing in two terminals and their menu, ${colorScheme}`, async ({ playground, page }) => {
+    test(`axe finds nothing in two terminals and their menu, ${colorScheme}`, async ({
+      playground,
+      page,
+    }) => {
       await page.emulateMedia({ colorScheme });
       await playground.open();
       await playground.type('etcdctl put foo bar');

@@ -3,12 +3,18 @@ import { expect, test, type Playground } from '../support/playground.ts';
 
 /** What a visitor asks of the run, found as a visitor finds it. */
 
-const why = (playground: Playground): Locator => playground.page.getByRole('region', { name: 'Why', exact: true });
-const tab = (playground: Playground, name: string): Locator => playground.page.getByRole('tab', { name, exact: true });
-const feed = (playground: Playground): Locator => playground.page.getByRole('list', { name: 'Events' });
+const why = (playground: Playground): Locator =>
+  playground.page.getByRole('region', { name: 'Why', exact: true });
+const tab = (playground: Playground, name: string): Locator =>
+  playground.page.getByRole('tab', { name, exact: true });
+const feed = (playground: Playground): Locator =>
+  playground.page.getByRole('list', { name: 'Events' });
 
 /** A cluster of a seed, with the rail open; time passes at its own pace. */
-async function begin(playground: Playground, nodes: number): Promise<{ readonly leader: string; readonly term: number }> {
+async function begin(
+  playground: Playground,
+  nodes: number,
+): Promise<{ readonly leader: string; readonly term: number }> {
   await playground.openCluster(7, { nodes });
   const found = await playground.waitForLeader({ after: 1 });
   await playground.openPanel('Details');
@@ -18,7 +24,9 @@ async function begin(playground: Playground, nodes: number): Promise<{ readonly 
 /** Waits until a member answers: one that is cut off before it was ever ready takes no requests. */
 async function serves(playground: Playground, member: string): Promise<void> {
   await playground.setSpeed('1×');
-  await expect(await playground.request('get', 'nothing', { through: member })).toContainText('done');
+  await expect(await playground.request('get', 'nothing', { through: member })).toContainText(
+    'done',
+  );
 }
 
 /** Makes a request in the terminal, and chooses it among the requests; its stages as a table. */
@@ -35,7 +43,9 @@ async function lifeOf(playground: Playground, line: string): Promise<Locator> {
 }
 
 /** The middle of an append on its way over which nothing lies; undefined if there is none. */
-const seenAppend = async (page: Page): Promise<{ readonly x: number; readonly y: number } | undefined> =>
+const seenAppend = async (
+  page: Page,
+): Promise<{ readonly x: number; readonly y: number } | undefined> =>
   page.evaluate(() => {
     for (const message of document.querySelectorAll('[data-hit="message"]')) {
       const box = message.querySelector('.msg-append')?.getBoundingClientRect();
@@ -47,9 +57,13 @@ const seenAppend = async (page: Page): Promise<{ readonly x: number; readonly y:
   });
 
 test.describe('why', () => {
-  test('a leader leads is answered before anybody asks, with the votes and the paper', async ({ playground }) => {
+  test('a leader leads is answered before anybody asks, with the votes and the paper', async ({
+    playground,
+  }) => {
     const { leader } = await begin(playground, 3);
-    await expect(why(playground).getByRole('heading')).toHaveText(`Why does ${leader} lead term 2?`);
+    await expect(why(playground).getByRole('heading')).toHaveText(
+      `Why does ${leader} lead term 2?`,
+    );
     await expect(why(playground)).toContainText('voted for it; a majority is 2.');
     await expect(why(playground)).toContainText('Raft §5.2');
   });
@@ -70,7 +84,9 @@ test.describe('why', () => {
     await expect(choice.locator('option', { hasText: 'put foo lost' })).toHaveCount(1);
     await choice.selectOption({ index: 1 });
     await expect(why(playground).getByRole('heading')).toHaveText('Why is “put foo lost” hanging?');
-    await expect(why(playground)).toContainText('has not acknowledged it: the link to the leader is cut.');
+    await expect(why(playground)).toContainText(
+      'has not acknowledged it: the link to the leader is cut.',
+    );
     await playground.pause();
     await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
     await expect(why(playground)).toContainText(`${leader} will step down at a quorum check in`);
@@ -83,11 +99,17 @@ test.describe('why', () => {
     await playground.type(`play isolate ${leader}`);
     await playground.request('put', 'foo', { value: 'lost', through: leader });
     await playground.openPanel('Log');
-    const cell = page.getByRole('table', { name: 'Log' }).getByRole('row', { name: leader }).getByRole('cell').last();
+    const cell = page
+      .getByRole('table', { name: 'Log' })
+      .getByRole('row', { name: leader })
+      .getByRole('cell')
+      .last();
     await expect(cell).toHaveAccessibleName(/foo=lost/);
     await playground.pause();
     await cell.click();
-    await expect(why(playground).getByRole('heading')).toHaveText(new RegExp(`^Why is entry \\d+ on ${leader} not committed\\?$`));
+    await expect(why(playground).getByRole('heading')).toHaveText(
+      new RegExp(`^Why is entry \\d+ on ${leader} not committed\\?$`),
+    );
     await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
   });
 
@@ -108,7 +130,9 @@ test.describe('why', () => {
       .getByRole('button', { name: new RegExp(`would not vote for ${other}`) })
       .first()
       .click();
-    await expect(why(playground).getByRole('heading')).toHaveText(new RegExp(`^Why would etcd-\\d not vote for ${other}\\?$`));
+    await expect(why(playground).getByRole('heading')).toHaveText(
+      new RegExp(`^Why would etcd-\\d not vote for ${other}\\?$`),
+    );
     await expect(why(playground)).toContainText('less than an election timeout');
     await page.keyboard.press('Escape');
     await expect(why(playground).getByRole('heading')).toHaveText(/^Why does etcd-\d lead term/);
@@ -119,8 +143,12 @@ test('the feed is searched and filtered', async ({ playground, page }) => {
   const { leader } = await begin(playground, 3);
   await playground.type('etcdctl put needle 1');
   await page.getByRole('searchbox', { name: 'Search' }).fill('needle');
-  await expect(feed(playground).getByRole('listitem').filter({ hasText: 'needle' }).first()).toBeVisible();
-  await expect(feed(playground).getByRole('listitem').filter({ hasNotText: 'needle' })).toHaveCount(0);
+  await expect(
+    feed(playground).getByRole('listitem').filter({ hasText: 'needle' }).first(),
+  ).toBeVisible();
+  await expect(feed(playground).getByRole('listitem').filter({ hasNotText: 'needle' })).toHaveCount(
+    0,
+  );
   await page.getByRole('searchbox', { name: 'Search' }).fill('');
   await page.getByLabel('About').selectOption({ label: 'elections' });
   await expect(feed(playground)).toContainText(`${leader} won term 2`);
@@ -131,7 +159,15 @@ test.describe('the life of a request', () => {
   test('a put is followed from the client to every disk and back', async ({ playground }) => {
     await begin(playground, 3);
     const table = await lifeOf(playground, 'put a 1');
-    for (const stage of [/request to/, /appends/, /flushes/, /acknowledges/, /commits/, /applies/, /^answer/])
+    for (const stage of [
+      /request to/,
+      /appends/,
+      /flushes/,
+      /acknowledges/,
+      /commits/,
+      /applies/,
+      /^answer/,
+    ])
       await expect(table.getByRole('rowheader', { name: stage }).first()).toBeAttached();
   });
 
@@ -170,9 +206,15 @@ test.describe('the life of a request', () => {
     const lit = page.getByRole('table', { name: 'Log' }).locator('.cell-effect');
     await expect(lit).toHaveCount(3);
     await expect(lit.first()).toHaveAccessibleName(/a=1/);
-    await expect(page.getByRole('region', { name: 'Time' }).locator('.timeline-effect').first()).toBeAttached();
+    await expect(
+      page.getByRole('region', { name: 'Time' }).locator('.timeline-effect').first(),
+    ).toBeAttached();
     // The entry of the leader lit up: what made it is a cause, what followers wrote because of it an effect.
-    await page.getByRole('table', { name: 'Log' }).getByRole('row', { name: leader }).getByRole('cell', { name: /a=1/ }).click();
+    await page
+      .getByRole('table', { name: 'Log' })
+      .getByRole('row', { name: leader })
+      .getByRole('cell', { name: /a=1/ })
+      .click();
     await expect(lit).toHaveCount(2);
   });
 });
@@ -180,15 +222,23 @@ test.describe('the life of a request', () => {
 test('a member shows its log, and it is searched', async ({ playground, page }) => {
   const { leader } = await begin(playground, 3);
   await tab(playground, 'Member').click();
-  await page.getByRole('group', { name: 'Member', exact: true }).getByRole('button', { name: leader }).click();
+  await page
+    .getByRole('group', { name: 'Member', exact: true })
+    .getByRole('button', { name: leader })
+    .click();
   await page.getByText('Process log').click();
   await page.getByRole('searchbox', { name: 'Search the log' }).fill('became leader');
-  await expect(page.getByRole('list', { name: 'Process log' })).toContainText('became leader at term 2');
+  await expect(page.getByRole('list', { name: 'Process log' })).toContainText(
+    'became leader at term 2',
+  );
   await page.getByText('State and queues').click();
   await expect(page.getByText(/\d+ of \d+ ticks of 100 ms/)).toBeVisible();
 });
 
-test('a guarantee that a broken rule breaks is shown, and its moment is gone to', async ({ playground, page }) => {
+test('a guarantee that a broken rule breaks is shown, and its moment is gone to', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await playground.openPanel('Details');
   await tab(playground, 'Safety').click();
@@ -223,6 +273,9 @@ test('a message on its way is dropped by a click', async ({ playground, page }) 
   }).toPass({ timeout: 30_000 });
   await page.mouse.click(append?.x ?? 0, append?.y ?? 0);
   await expect(page.getByRole('region', { name: 'This message' })).toBeVisible();
-  await page.getByRole('group', { name: 'What can happen to it' }).getByRole('button', { name: 'Drop' }).click();
+  await page
+    .getByRole('group', { name: 'What can happen to it' })
+    .getByRole('button', { name: 'Drop' })
+    .click();
   await expect(playground.lastLine).toHaveText(/^play message \d+ --drop$/);
 });

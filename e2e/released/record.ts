@@ -18,7 +18,9 @@ test.use({ serviceWorkers: 'block' }); // so that the blank document is ours
 async function run(playground: Playground, ...lines: readonly string[]): Promise<void> {
   for (const line of lines) {
     await playground.type(line);
-    await expect(playground.terminal.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({ timeout: 60_000 });
+    await expect(
+      playground.terminal.getByRole('button', { name: 'Interrupt', exact: true }),
+    ).toBeHidden({ timeout: 60_000 });
   }
 }
 
@@ -40,7 +42,9 @@ async function keep(playground: Playground, name: string): Promise<void> {
   const packed = pack(files);
   writeFileSync(join(FOLDER, `${name}.storage`), packed);
   const size = [...files.values()].reduce((sum, bytes) => sum + bytes.length, 0);
-  console.log(`${name}: ${String(files.size)} files, ${String(size)} bytes, ${String(packed.length)} packed, at ${String(seconds)} s`);
+  console.log(
+    `${name}: ${String(files.size)} files, ${String(size)} bytes, ${String(packed.length)} packed, at ${String(seconds)} s`,
+  );
 }
 
 /** Links and the file of the run that stands still, as the page gives them. */
@@ -55,9 +59,15 @@ async function give(playground: Playground, name: string): Promise<void> {
   await dialog.getByRole('radio').nth(1).check();
   await expect(link).toHaveValue(/view\.time=runs/);
   const runs = await fragment();
-  const [download] = await Promise.all([page.waitForEvent('download'), dialog.getByRole('button', { name: 'Save the run' }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    dialog.getByRole('button', { name: 'Save the run' }).click(),
+  ]);
   writeFileSync(join(FOLDER, `${name}.run.json`), await readFile(await download.path()));
-  writeFileSync(join(FOLDER, `${name}.links.json`), `${JSON.stringify({ stands, runs }, undefined, 2)}\n`);
+  writeFileSync(
+    join(FOLDER, `${name}.links.json`),
+    `${JSON.stringify({ stands, runs }, undefined, 2)}\n`,
+  );
   await page.keyboard.press('Escape');
 }
 
@@ -101,14 +111,22 @@ test('in the middle of a loop at the fastest pace', async ({ playground }) => {
   await begin(playground, 'play new --nodes 5 --seed 5');
   await playground.type('for i in $(seq 1 5000); do etcdctl put loop/$i v; done');
   await expect
-    .poll(async () => ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0, { timeout: 90_000 })
+    .poll(async () => ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0, {
+      timeout: 90_000,
+    })
     .toBeGreaterThan(40);
   await keep(playground, 'loop');
 });
 
 test('at an earlier instant, with what follows still to come', async ({ playground, page }) => {
   await begin(playground, 'play new --nodes 3 --seed 8');
-  await run(playground, 'etcdctl put first 1', 'play run 3s', 'etcdctl put second 2', 'play run 3s');
+  await run(
+    playground,
+    'etcdctl put first 1',
+    'play run 3s',
+    'etcdctl put second 2',
+    'play run 3s',
+  );
   await playground.pause();
   await playground.setSpeed('1×');
   await playground.timeline.focus();

@@ -4,7 +4,9 @@ import type { StoredFiles } from '#runtime/testing/packed-files.ts';
 
 /** Goes to a document of this site without the playground in it, which therefore holds no file. */
 export async function leavePlayground(page: Page): Promise<void> {
-  await page.route('**/blank', async (route) => route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }));
+  await page.route('**/blank', async (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
+  );
   await page.goto('./blank');
 }
 
@@ -27,17 +29,22 @@ export async function readStorage(page: Page): Promise<StoredFiles> {
     await visit(await navigator.storage.getDirectory(), '');
     return found;
   });
-  return new Map(entries.map(([path, text]) => [path, new Uint8Array(Buffer.from(text, 'base64'))]));
+  return new Map(
+    entries.map(([path, text]) => [path, new Uint8Array(Buffer.from(text, 'base64'))]),
+  );
 }
 
 /** Puts files where the site will look for them. No page of the playground may be open. */
 export async function writeStorage(page: Page, files: StoredFiles): Promise<void> {
-  const entries = [...files].map(([path, bytes]) => [path, Buffer.from(bytes).toString('base64')] as const);
+  const entries = [...files].map(
+    ([path, bytes]) => [path, Buffer.from(bytes).toString('base64')] as const,
+  );
   await page.evaluate(async (given) => {
     for (const [path, text] of given) {
       const names = path.split('/');
       let folder = await navigator.storage.getDirectory();
-      for (const name of names.slice(0, -1)) folder = await folder.getDirectoryHandle(name, { create: true });
+      for (const name of names.slice(0, -1))
+        folder = await folder.getDirectoryHandle(name, { create: true });
       const file = await folder.getFileHandle(names.at(-1) ?? '', { create: true });
       const writable = await file.createWritable();
       await writable.write(Uint8Array.from(atob(text), (char) => char.charCodeAt(0)));

@@ -24,7 +24,9 @@ test.afterEach(async () => {
 const row = (page: Page, name: string | RegExp) => page.getByRole('treeitem', { name });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-test('pages, searches and scans a large store, and reads only the visible values', async ({ page }) => {
+test('pages, searches and scans a large store, and reads only the visible values', async ({
+  page,
+}) => {
   await putKeys(
     url,
     Array.from({ length: 2500 }, (_, i) => `k/${String(i).padStart(4, '0')}`),
@@ -44,7 +46,9 @@ test('pages, searches and scans a large store, and reads only the visible values
   await putKeys(url, ['k/0501'], { value: 'changed' });
   await expect(row(page, '0501 changed')).toBeVisible();
   expect(valuesRead.length).toBeLessThan(60);
-  expect(new Set(valuesRead).size, 'only the changed value is read twice').toBe(valuesRead.length - 1);
+  expect(new Set(valuesRead).size, 'only the changed value is read twice').toBe(
+    valuesRead.length - 1,
+  );
   await expect(button(page, 'Count again')).toBeVisible();
   expect(await findingsInBothThemes(page)).toEqual([]);
 

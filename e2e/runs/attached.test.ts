@@ -11,7 +11,10 @@ let writingAddress: string;
 
 const put = (key: string, value: string): Promise<Response> => {
   const text = (plain: string): string => Buffer.from(plain).toString('base64');
-  return fetch(`${etcd.endpoints[0]}/v3/kv/put`, { method: 'POST', body: JSON.stringify({ key: text(key), value: text(value) }) });
+  return fetch(`${etcd.endpoints[0]}/v3/kv/put`, {
+    method: 'POST',
+    body: JSON.stringify({ key: text(key), value: text(value) }),
+  });
 };
 
 for (const release of ETCD_RELEASES)
@@ -23,7 +26,10 @@ for (const release of ETCD_RELEASES)
     test.beforeAll(async () => {
       etcd = await startEtcd(3, [], release.program);
       const attach = ['--attach', etcd.endpoints.join(',')];
-      [address, writingAddress] = await Promise.all([servePage(...attach), servePage('--write', ...attach)]);
+      [address, writingAddress] = await Promise.all([
+        servePage(...attach),
+        servePage('--write', ...attach),
+      ]);
       await expect(async () => expect((await put('a', 'b')).ok).toBe(true)).toPass();
     });
 
@@ -32,7 +38,9 @@ for (const release of ETCD_RELEASES)
       await etcd.stop();
     });
 
-    test('--write: a change is shown as a command, and sent when somebody agrees', async ({ page }) => {
+    test('--write: a change is shown as a command, and sent when somebody agrees', async ({
+      page,
+    }) => {
       await page.goto(writingAddress);
       await expect(page.getByText('A real cluster, writable')).toBeVisible();
       const putKey = async (value: string): Promise<void> => {
@@ -68,7 +76,10 @@ for (const release of ETCD_RELEASES)
       await page.getByRole('button', { name: 'Ask for users and roles' }).click();
       await expect(page.getByText('Authentication is off.')).toBeVisible();
 
-      await page.getByRole('navigation', { name: 'Data views' }).getByRole('button', { name: 'Members' }).click();
+      await page
+        .getByRole('navigation', { name: 'Data views' })
+        .getByRole('button', { name: 'Members' })
+        .click();
       const before = await page.getByRole('status').first().innerText();
       await page
         .getByRole('button', { name: /Transfer leadership/ })
@@ -94,7 +105,9 @@ for (const release of ETCD_RELEASES)
       await expect(page.getByRole('status').first()).toHaveText(before);
     });
 
-    test('its keys become the beginning of a cluster in the tab, which has client ports', async ({ page }) => {
+    test('its keys become the beginning of a cluster in the tab, which has client ports', async ({
+      page,
+    }) => {
       await put('copied', 'from a real cluster');
       await page.goto(address);
       await page.getByRole('textbox', { name: /begin with/ }).fill('cop');
@@ -102,50 +115,65 @@ for (const release of ETCD_RELEASES)
       await expect(page).toHaveURL(/\/\?clients=\w+&client-port=\d+$/);
       const range = `http://127.0.0.1:${new URL(page.url()).searchParams.get('client-port')}/v3/kv/range`;
       await expect(async () => {
-        const response = await fetch(range, { method: 'POST', body: JSON.stringify({ key: btoa('copied') }) });
+        const response = await fetch(range, {
+          method: 'POST',
+          body: JSON.stringify({ key: btoa('copied') }),
+        });
         expect(await response.text()).toContain(btoa('from a real cluster'));
       }).toPass();
       await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
       await page.getByLabel('Pace').selectOption('10');
-      await expect(page.getByRole('treeitem', { name: /copied/ })).toContainText('from a real cluster');
+      await expect(page.getByRole('treeitem', { name: /copied/ })).toContainText(
+        'from a real cluster',
+      );
       await page.goBack();
       await expect(page.getByText('A real cluster, read only')).toBeVisible();
     });
 
-    test('the hosted site has a page that asks a cluster by itself, as far as that allows the site', async ({ page }) => {
+    test('the hosted site has a page that asks a cluster by itself, as far as that allows the site', async ({
+      page,
+    }) => {
       await put('direct', 'from the browser');
       const strict = await startEtcd(1, ['--cors=http://elsewhere.example'], release.program);
       await page.goto('./');
       await page.getByRole('button', { name: 'New cluster' }).click();
       await page.getByRole('button', { name: 'Show a real cluster…' }).click();
       await page.getByRole('link', { name: 'Open that page' }).click();
-      await expect(page.getByText(/unless it was started with a --cors that leaves out http:/)).toBeVisible();
+      await expect(
+        page.getByText(/unless it was started with a --cors that leaves out http:/),
+      ).toBeVisible();
       const addresses = page.getByRole('textbox', { name: 'Addresses, as for etcdctl' });
       await addresses.fill(strict.endpoints.join(','));
       await page.getByRole('button', { name: 'Show it' }).click();
-      await expect(page.getByRole('region', { name: 'Addresses without a usable answer' })).toContainText(
-        'its --cors leaves this site out',
-      );
+      await expect(
+        page.getByRole('region', { name: 'Addresses without a usable answer' }),
+      ).toContainText('its --cors leaves this site out');
       await strict.stop();
 
       await page.reload();
       await addresses.fill(etcd.endpoints.join(','));
       await page.getByRole('button', { name: 'Show it' }).click();
       await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
-      await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText('from the browser');
+      await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText(
+        'from the browser',
+      );
       await expect(page.getByRole('button', { name: 'New key' })).toHaveCount(0);
       await page.getByRole('textbox', { name: /begin with/ }).fill('dir');
       await page.getByRole('button', { name: 'Take a copy' }).click();
       await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
       await page.getByLabel('Pace').selectOption('10');
-      await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText('from the browser');
+      await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText(
+        'from the browser',
+      );
     });
 
     // These do not depend on the release.
     if (release === ETCD_RELEASES[0]) {
-      test('the page of a simulated cluster goes over to a real one, and back', async ({ page }) => {
+      test('the page of a simulated cluster goes over to a real one, and back', async ({
+        page,
+      }) => {
         await page.goto(await servePage('--client-port', '0'));
         await page.getByRole('button', { name: 'New cluster' }).click();
         await page.getByRole('button', { name: 'Show a real cluster…' }).click();
@@ -153,7 +181,9 @@ for (const release of ETCD_RELEASES)
         const addresses = form.getByRole('textbox', { name: 'Addresses, as for etcdctl' });
         await addresses.fill('ftp://127.0.0.1');
         await form.getByRole('button', { name: 'Show it' }).click();
-        await expect(form.getByRole('alert')).toContainText('One of the addresses is not a valid etcd endpoint.');
+        await expect(form.getByRole('alert')).toContainText(
+          'One of the addresses is not a valid etcd endpoint.',
+        );
         await addresses.fill(etcd.endpoints.join(','));
         await form.getByRole('button', { name: 'Show it' }).click();
         await expect(page.getByText('A real cluster, read only')).toBeVisible();
@@ -162,7 +192,9 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
       });
 
-      test('on a phone the pages open at their top, with room beside their cards', async ({ page }) => {
+      test('on a phone the pages open at their top, with room beside their cards', async ({
+        page,
+      }) => {
         await page.setViewportSize({ width: 390, height: 844 });
         await page.goto('./real.html');
         expect((await page.getByRole('main').boundingBox())?.x).toBeGreaterThanOrEqual(8);
@@ -180,21 +212,39 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('treeitem', { name: /^a b/ })).toBeVisible();
         const views = page.getByRole('navigation', { name: 'Data views' });
         await views.getByRole('button', { name: 'More…' }).click();
-        for (const view of ['Keys', 'Revisions', 'Watchers', 'Leases', 'Members', 'Storage', 'Users']) {
+        for (const view of [
+          'Keys',
+          'Revisions',
+          'Watchers',
+          'Leases',
+          'Members',
+          'Storage',
+          'Users',
+        ]) {
           await views.getByRole('button', { name: view }).click();
-          if (view === 'Users') await page.getByRole('button', { name: 'Ask for users and roles' }).click();
-          if (view === 'Leases') await page.getByRole('button', { name: 'Grant', exact: true }).click();
+          if (view === 'Users')
+            await page.getByRole('button', { name: 'Ask for users and roles' }).click();
+          if (view === 'Leases')
+            await page.getByRole('button', { name: 'Grant', exact: true }).click();
           const question = page.getByRole('dialog', { name: 'Change the real cluster?' });
           if (view === 'Leases') await expect(question).toBeVisible();
           await page.waitForTimeout(300);
           // What is around it is the same each time; the question lies over it.
-          expect(await findingsInBothThemes(page, view === 'Keys' || view === 'Leases' ? undefined : '.data-view'), view).toEqual([]);
+          expect(
+            await findingsInBothThemes(
+              page,
+              view === 'Keys' || view === 'Leases' ? undefined : '.data-view',
+            ),
+            view,
+          ).toEqual([]);
           if (view === 'Leases') await question.getByRole('button', { name: 'Cancel' }).click();
         }
       });
     }
 
-    test('a real cluster is shown with its leader, its members and its keys, and nothing offers to change it', async ({ page }) => {
+    test('a real cluster is shown with its leader, its members and its keys, and nothing offers to change it', async ({
+      page,
+    }) => {
       await page.goto(address);
       await expect(page.getByText('A real cluster, read only')).toBeVisible();
       await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
@@ -215,7 +265,9 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('button', { name, exact: true })).toHaveCount(0);
 
       await etcd.kill(2);
-      await expect(page.getByRole('region', { name: 'Addresses without a usable answer' })).toContainText('nothing is listening there');
+      await expect(
+        page.getByRole('region', { name: 'Addresses without a usable answer' }),
+      ).toContainText('nothing is listening there');
       await expect(members.filter({ hasText: 'does not answer' })).toHaveCount(1);
       await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
 

@@ -16,10 +16,14 @@ test('a file that is no run leaves the cluster, one that is a scenario takes its
     const chosen = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: 'More terminal actions' }).click();
     await page.getByRole('menuitem', { name: 'Play a script…' }).click();
-    await (await chosen).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, 'utf16le') });
+    await (
+      await chosen
+    ).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, 'utf16le') });
   };
   await open('etcd.yml', '\ufeffinitial-cluster: a=http://a:2380\r\n');
-  await expect(page.getByRole('alert')).toContainText('etcd.yml was not opened: it looks like an etcd configuration');
+  await expect(page.getByRole('alert')).toContainText(
+    'etcd.yml was not opened: it looks like an etcd configuration',
+  );
   await expect(playground.member('etcd-3')).toBeVisible();
   await open('one.play', '\ufeffplay new --nodes 1 --seed 11\r\nplay run 2s\r\n');
   await expect(playground.member('etcd-3')).toBeHidden();
@@ -44,9 +48,11 @@ test('a history of clients is judged beside the cluster', async ({ playground, p
     line('ok', 'read', '2', 1),
   ];
   const open = (lines: readonly string[]): Promise<void> =>
-    page
-      .locator('input[type=file]')
-      .setInputFiles({ name: 'register.edn', mimeType: 'text/plain', buffer: Buffer.from(lines.join('\r\n')) });
+    page.locator('input[type=file]').setInputFiles({
+      name: 'register.edn',
+      mimeType: 'text/plain',
+      buffer: Buffer.from(lines.join('\r\n')),
+    });
   await open(operations);
   const dialog = page.getByRole('dialog', { name: 'Client requests and answers: register.edn' });
   await expect(dialog.getByRole('status')).toContainText('Not linearizable: no order explains');
@@ -60,7 +66,10 @@ test('a history of clients is judged beside the cluster', async ({ playground, p
   await expect(playground.runLine).toHaveText(run);
 });
 
-test('logs of real members tell what happened beside the cluster, and it can be played in it', async ({ playground, page }) => {
+test('logs of real members tell what happened beside the cluster, and it can be played in it', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await playground.waitForLeader();
   await playground.type('etcdctl put mine 1');
@@ -69,14 +78,24 @@ test('logs of real members tell what happened beside the cluster, and it can be 
   await page.getByRole('button', { name: 'Share' }).click();
   const line = (second: number, message: string, fields: object = {}): string =>
     `${JSON.stringify({ level: 'info', ts: `2024-05-06T07:08:${String(second).padStart(2, '0')}.000Z`, caller: 'etcdserver/raft.go:1', msg: message, ...fields })}\n`;
-  const name = (one: string, id: string): object => ({ 'local-member-id': id, 'local-member-attributes': `{Name:${one} ClientURLs:[]}` });
-  const log = (file: string, ...lines: readonly string[]) => ({ name: file, mimeType: 'text/plain', buffer: Buffer.from(lines.join('')) });
+  const name = (one: string, id: string): object => ({
+    'local-member-id': id,
+    'local-member-attributes': `{Name:${one} ClientURLs:[]}`,
+  });
+  const log = (file: string, ...lines: readonly string[]) => ({
+    name: file,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(lines.join('')),
+  });
   const one = log(
     'one.log',
     line(1, 'a1 switched to configuration voters=(161 178 195)'),
     line(1, 'published local member to cluster through raft', name('db-1', 'a1')),
     line(2, 'raft.node: a1 elected leader b2 at term 2'),
-    line(20, 'peer became inactive (message send to peer failed)', { 'peer-id': 'b2', error: 'unexpected EOF' }),
+    line(20, 'peer became inactive (message send to peer failed)', {
+      'peer-id': 'b2',
+      error: 'unexpected EOF',
+    }),
     line(21, 'a1 became leader at term 3'),
   );
   const two = log(
@@ -86,7 +105,9 @@ test('logs of real members tell what happened beside the cluster, and it can be 
   );
   await page.getByLabel('Open a file…').setInputFiles([one]);
   const dialog = page.getByRole('dialog', { name: 'What happened: one.log' });
-  const killed = dialog.getByRole('listitem').filter({ hasText: 'ends without logging a shutdown.' });
+  const killed = dialog
+    .getByRole('listitem')
+    .filter({ hasText: 'ends without logging a shutdown.' });
   await expect(killed).toContainText('probably b2’s process ends');
   await killed.getByText('’s process').click();
   await expect(killed).toContainText('one.log:4');
@@ -104,7 +125,10 @@ test('logs of real members tell what happened beside the cluster, and it can be 
   await expect(playground.runLine).toHaveText(run);
 });
 
-test('a line typed while another runs is the next one, also where a breakpoint stopped time', async ({ playground, page }) => {
+test('a line typed while another runs is the next one, also where a breakpoint stopped time', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await playground.waitForLeader();
   await playground.type('play break "commit >= 9"');
@@ -129,14 +153,19 @@ test('Enter starts the cluster that a dialog asks for', async ({ playground, pag
   await expect(playground.member('etcd-5')).toBeVisible();
 });
 
-test('a snapshot file of a real etcd begins a cluster; one that is damaged changes nothing', async ({ playground, page }) => {
+test('a snapshot file of a real etcd begins a cluster; one that is damaged changes nothing', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   const run = (await playground.runLine.textContent()) ?? '';
   const file = gunzipSync(readFileSync('src/runtime/share/testdata/etcd-3.5.db.gz'));
   const dialog = page.getByRole('dialog', { name: /^Snapshot / });
   const open = async (name: string, buffer: Buffer): Promise<void> => {
     await page.getByRole('button', { name: 'Share' }).click();
-    await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
     await expect(dialog).toBeVisible();
   };
   await open('cut.db', file.subarray(0, 20_000));
@@ -160,7 +189,9 @@ test('a snapshot file of a real etcd begins a cluster; one that is damaged chang
   await dialog.getByRole('textbox', { name: /begin with/ }).fill('gr');
   await dialog.getByRole('button', { name: 'Choose' }).click();
   await expect(dialog.getByRole('status')).toContainText('1 key that begins with gr.');
-  await playground.begin(() => dialog.getByRole('button', { name: 'Start with these keys' }).click());
+  await playground.begin(() =>
+    dialog.getByRole('button', { name: 'Start with these keys' }).click(),
+  );
   await playground.type("clear; etcdctl get '' --prefix");
   await expect(playground.output).toHaveText(/^greeting\s*hello again$/);
 });

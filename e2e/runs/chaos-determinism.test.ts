@@ -9,17 +9,32 @@ import { hashInNode, runCommand } from '../support/commands.ts';
 const SEEDS = Number(process.env['CHAOS_SEEDS'] ?? 2);
 const FIRST = 301;
 
-test(`chaos: the traces of ${SEEDS} seeds are the same in Node and in Chromium with a worker for each member`, async ({ page }) => {
+test(`chaos: the traces of ${SEEDS} seeds are the same in Node and in Chromium with a worker for each member`, async ({
+  page,
+}) => {
   test.setTimeout(180_000 + SEEDS * 60_000);
   const folder = mkdtempSync(join(tmpdir(), 'chaos-'));
-  runCommand('chaos', '--seeds', `${FIRST}..${FIRST + SEEDS - 1}`, '--nodes', '3', '--for', '10s', '--write', folder);
+  runCommand(
+    'chaos',
+    '--seeds',
+    `${FIRST}..${FIRST + SEEDS - 1}`,
+    '--nodes',
+    '3',
+    '--for',
+    '10s',
+    '--write',
+    folder,
+  );
   const files = readdirSync(folder);
   expect(files.length).toBe(SEEDS);
   await page.goto(HARNESS_URL);
   for (const file of files) {
     const path = join(folder, file);
     const inNode = hashInNode(path, '--check');
-    const played = await ask(page, 'scenario', { type: 'scenario', text: readFileSync(path, 'utf8') });
+    const played = await ask(page, 'scenario', {
+      type: 'scenario',
+      text: readFileSync(path, 'utf8'),
+    });
     expect(played.failure, file).toBeUndefined();
     expect(played.hash, file).toBe(inNode);
   }

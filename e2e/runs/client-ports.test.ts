@@ -33,7 +33,9 @@ const isHealthy = (port: number): Promise<boolean> =>
 
 /** Runs `npm start` until the test ends. @returns the address on the last line of what it prints at the start */
 async function npmStart(...args: readonly string[]): Promise<string> {
-  const child = spawn(process.execPath, ['tools/start.mjs', '--no-open', '--port', '0', ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, ['tools/start.mjs', '--no-open', '--port', '0', ...args], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const exited = once(child, 'exit');
   stopStarted = async () => {
     child.kill('SIGINT');
@@ -50,14 +52,17 @@ async function openWithPorts({ page }: Playground): Promise<readonly number[]> {
   const first = await freeClientPort(3);
   await page.goto(await servePage('--client-port', String(first)));
   const ports = [first, first + 100, first + 200];
-  for (const port of ports) await expect.poll(() => isHealthy(port), { timeout: 60_000 }).toBe(true);
+  for (const port of ports)
+    await expect.poll(() => isHealthy(port), { timeout: 60_000 }).toBe(true);
   return ports;
 }
 
 // Without a browser: loading all sources one by one takes it many seconds.
 test('npm start serves the sources with hot reload, and opens client ports for its page', async () => {
   const port = await freeClientPort(1);
-  const { href, host, origin, searchParams } = new URL(await npmStart('--client-port', String(port)));
+  const { href, host, origin, searchParams } = new URL(
+    await npmStart('--client-port', String(port)),
+  );
   // What the first release stored lies under this name.
   expect(host).toMatch(/^localhost:/);
   expect(await (await fetch(`${origin}/real.html`)).text()).toContain('/src/web/app/real.tsx');
@@ -65,14 +70,28 @@ test('npm start serves the sources with hot reload, and opens client ports for i
   expect(await (await fetch(href)).text()).toContain('/@vite/client');
   const hotReload = new WebSocket(`ws://${host}/`, 'vite-hmr');
   expect(String((await once(hotReload, 'message'))[0])).toContain('connected');
-  const tab = new WebSocket(`ws://${host}/clients?secret=${searchParams.get('clients')}`, { origin });
+  const tab = new WebSocket(`ws://${host}/clients?secret=${searchParams.get('clients')}`, {
+    origin,
+  });
   await once(tab, 'open');
-  tab.send(textFromTab([{ tell: 'members', places: [{ port, isFrozen: false }], silent: [], requestBytesMax: 1000 }]));
-  tab.once('message', () => tab.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'from the tab' }])));
-  await expect(async () => expect(await (await fetch(`http://127.0.0.1:${port}/version`)).text()).toContain('from the tab')).toPass();
+  tab.send(
+    textFromTab([
+      { tell: 'members', places: [{ port, isFrozen: false }], silent: [], requestBytesMax: 1000 },
+    ]),
+  );
+  tab.once('message', () =>
+    tab.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'from the tab' }])),
+  );
+  await expect(async () =>
+    expect(await (await fetch(`http://127.0.0.1:${port}/version`)).text()).toContain(
+      'from the tab',
+    ),
+  ).toPass();
 });
 
-test('what a program outside puts is in the cluster of the page, and the other way round', async ({ page }) => {
+test('what a program outside puts is in the cluster of the page, and the other way round', async ({
+  page,
+}) => {
   const port = await freeClientPort(3);
   await page.goto(await servePage('--client-port', String(port)));
   const post = async (member: number, path: string, body: unknown): Promise<string> => {
@@ -84,14 +103,18 @@ test('what a program outside puts is in the cluster of the page, and the other w
     return response.text();
   };
   await expect(async () => {
-    expect(await post(0, 'put', { key: base64('from/outside'), value: base64('hello') })).toContain('"revision":"2"');
+    expect(await post(0, 'put', { key: base64('from/outside'), value: base64('hello') })).toContain(
+      '"revision":"2"',
+    );
   }).toPass({ timeout: 60_000 });
 
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Data' }).click();
   await expect(page.getByRole('treeitem', { name: /outside/ })).toContainText('hello');
   // It stands on the stage with its name.
-  await expect(page.getByRole('region', { name: 'Stage' }).getByRole('button', { name: /^shop-1/ })).toBeVisible();
+  await expect(
+    page.getByRole('region', { name: 'Stage' }).getByRole('button', { name: /^shop-1/ }),
+  ).toBeVisible();
 
   await page.getByRole('button', { name: 'New key' }).first().click();
   const form = page.getByRole('form', { name: 'New key' });
@@ -103,26 +126,39 @@ test('what a program outside puts is in the cluster of the page, and the other w
   }).toPass();
 });
 
-test('a lesson keeps its cluster with another --client-port, and clients get the addresses of the host', async ({ playground, page }) => {
+test('a lesson keeps its cluster with another --client-port, and clients get the addresses of the host', async ({
+  playground,
+  page,
+}) => {
   const port = await freeClientPort(9);
   await page.goto(`${await servePage('--client-port', String(port))}&lesson=06-how-many`);
   const lesson = page.getByRole('region', { name: 'Lesson' });
   await expect(lesson).toBeVisible({ timeout: 60_000 });
   await playground.resume();
   await expect(async () => {
-    const response = await fetch(`http://127.0.0.1:${port}/v3/cluster/member/list`, { method: 'POST', body: '{}' });
+    const response = await fetch(`http://127.0.0.1:${port}/v3/cluster/member/list`, {
+      method: 'POST',
+      body: '{}',
+    });
     expect(await response.text()).toContain(`"clientURLs":["http://127.0.0.1:${port + 100}"]`);
   }).toPass({ timeout: 60_000 });
   await expect(lesson).toBeVisible();
 });
 
-test('the details of a member show its simulated URL and its URL on the host', async ({ playground, page }) => {
+test('the details of a member show its simulated URL and its URL on the host', async ({
+  playground,
+  page,
+}) => {
   const [, second] = await openWithPorts(playground);
   await playground.openPanel('Details');
   await page.keyboard.press('2');
   await page.getByRole('tab', { name: 'Member' }).click();
-  await expect(page.getByRole('definition').filter({ hasText: 'http://127.0.0.1:2479' })).toBeVisible();
-  await expect(page.getByRole('definition').filter({ hasText: `http://127.0.0.1:${second}` })).toBeVisible();
+  await expect(
+    page.getByRole('definition').filter({ hasText: 'http://127.0.0.1:2479' }),
+  ).toBeVisible();
+  await expect(
+    page.getByRole('definition').filter({ hasText: `http://127.0.0.1:${second}` }),
+  ).toBeVisible();
 });
 
 for (const { title, program, isMissing } of ETCDCTL_RELEASES)
@@ -132,7 +168,11 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
   }) => {
     test.skip(isMissing, title);
     const ports = await openWithPorts(playground);
-    const flags = [`--endpoints=${ports.map((port) => `127.0.0.1:${port}`).join()}`, '--dial-timeout=30s', '--command-timeout=30s'];
+    const flags = [
+      `--endpoints=${ports.map((port) => `127.0.0.1:${port}`).join()}`,
+      '--dial-timeout=30s',
+      '--command-timeout=30s',
+    ];
     const etcdctl = async (...words: readonly string[]): Promise<string> =>
       (await promisify(execFile)(program, [...flags, ...words])).stdout;
     const members = await etcdctl('member', 'list');
@@ -142,7 +182,9 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
 
     await page.getByText('The life of a request').click();
     const choice = page.getByLabel('Which request');
-    await choice.selectOption((await choice.locator('option', { hasText: 'put hello world' }).getAttribute('value')) ?? '');
+    await choice.selectOption(
+      (await choice.locator('option', { hasText: 'put hello world' }).getAttribute('value')) ?? '',
+    );
     const life = page.getByRole('table', { name: 'The life of a request' });
     for (const stage of [/request to/, /appends/, /commits/, /applies/, /^answer/])
       await expect(life.getByRole('rowheader', { name: stage }).first()).toBeAttached();
@@ -154,15 +196,23 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
     expect(await etcdctl('get', 'hello')).toBe('hello\nworld\n');
   });
 
-test('a program outside is frozen, cut off, kept waiting, and loses its streams to a rewind', async ({ playground, page }) => {
+test('a program outside is frozen, cut off, kept waiting, and loses its streams to a rewind', async ({
+  playground,
+  page,
+}) => {
   const [port = 0] = await openWithPorts(playground);
   const client = new GrpcClient(`http://127.0.0.1:${port}`);
-  const put = async (): Promise<number> => (await client.ask(KVService.Put, KVService.Put.request.create({ key: utf8('a') }))).status;
+  const put = async (): Promise<number> =>
+    (await client.ask(KVService.Put, KVService.Put.request.create({ key: utf8('a') }))).status;
   const watch = client.open(WatchService.Watch);
-  watch.send({ requestUnion: { type: 'createRequest', value: WatchCreateRequest.create({ key: utf8('a') }) } });
+  watch.send({
+    requestUnion: { type: 'createRequest', value: WatchCreateRequest.create({ key: utf8('a') }) },
+  });
   await watch.until(1);
   const name = `tester-1, a client: :${client.session.socket.localPort} tester/1`;
-  await expect(page.getByRole('region', { name: 'Stage' }).getByRole('button', { name })).toBeVisible();
+  await expect(
+    page.getByRole('region', { name: 'Stage' }).getByRole('button', { name }),
+  ).toBeVisible();
   await expect(page.getByLabel('Pace')).toHaveValue('1');
 
   for (const [fault, remedy] of [
@@ -194,5 +244,9 @@ test('a program outside is frozen, cut off, kept waiting, and loses its streams 
   await expect.poll(() => isHealthy(port)).toBe(true);
 
   await page.close();
-  await expect(() => expect(fetch(`http://127.0.0.1:${port}/version`)).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } })).toPass();
+  await expect(() =>
+    expect(fetch(`http://127.0.0.1:${port}/version`)).rejects.toMatchObject({
+      cause: { code: 'ECONNREFUSED' },
+    }),
+  ).toPass();
 });

@@ -11,38 +11,53 @@ async function damage(page: Page): Promise<void> {
         request.onerror = () => reject(request.error ?? new Error('refused'));
       });
     const database = await settled(indexedDB.open('etcd-playground/main'));
-    await settled(database.transaction('records', 'readwrite').objectStore('records').put(new Uint8Array(5), 'spec'));
+    await settled(
+      database
+        .transaction('records', 'readwrite')
+        .objectStore('records')
+        .put(new Uint8Array(5), 'spec'),
+    );
     database.close();
   });
 }
 
 test.describe('damage', () => {
-  test('to the stored run is said plainly, and nothing goes before the visitor says so', FRESH_BROWSER, async ({ playground, page }) => {
-    await playground.open();
-    await playground.request('put', 'foo', { value: 'bar' });
-    await expect(playground.answers).toContainText('OK');
-    // A document of this site without the playground in it.
-    await page.route('**/blank', async (route) => route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }));
-    await page.goto('./blank');
-    await damage(page);
-    await page.goto('./');
-    const alert = page.getByRole('alert').filter({ hasText: 'The stored run cannot be read' });
-    await expect(alert).toBeVisible();
-    await playground.waitForLeader();
-    await page.reload();
-    await expect(alert).toBeVisible();
-    await playground.begin(async () => alert.getByRole('button', { name: 'Start over' }).click());
-    await page.reload();
-    await expect(page.getByText('You are back where you were')).toBeVisible();
-    await expect(alert).toBeHidden();
-  });
+  test(
+    'to the stored run is said plainly, and nothing goes before the visitor says so',
+    FRESH_BROWSER,
+    async ({ playground, page }) => {
+      await playground.open();
+      await playground.request('put', 'foo', { value: 'bar' });
+      await expect(playground.answers).toContainText('OK');
+      // A document of this site without the playground in it.
+      await page.route('**/blank', async (route) =>
+        route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
+      );
+      await page.goto('./blank');
+      await damage(page);
+      await page.goto('./');
+      const alert = page.getByRole('alert').filter({ hasText: 'The stored run cannot be read' });
+      await expect(alert).toBeVisible();
+      await playground.waitForLeader();
+      await page.reload();
+      await expect(alert).toBeVisible();
+      await playground.begin(async () => alert.getByRole('button', { name: 'Start over' }).click());
+      await page.reload();
+      await expect(page.getByText('You are back where you were')).toBeVisible();
+      await expect(alert).toBeHidden();
+    },
+  );
 
-  test('by a value that is too large is refused with etcd’s own text, and the next one fits', async ({ playground }) => {
+  test('by a value that is too large is refused with etcd’s own text, and the next one fits', async ({
+    playground,
+  }) => {
     await playground.open();
     // 1.7 MB, where a request may have 1.5: made by the shell, since no browser lays out a typed line of that length
     // quickly.
     await playground.type('etcdctl put big "$(seq 1 260000)"');
-    await expect(playground.output.getByText('Error: etcdserver: request is too large').last()).toBeVisible({ timeout: 20_000 });
+    await expect(
+      playground.output.getByText('Error: etcdserver: request is too large').last(),
+    ).toBeVisible({ timeout: 20_000 });
     await playground.request('put', 'small', { value: 'fits' });
     await expect(playground.answers).toContainText('OK');
   });

@@ -14,7 +14,10 @@ for (const name of ['three-members', 'five-members']) {
     const played = await ask(page, 'scenario', { type: 'scenario', text });
     expect(played.failure).toBeUndefined();
     expect(played.hash).toBe(inNode);
-    const otherSeed = await ask(page, 'scenario', { type: 'scenario', text: text.replace(/--seed \d+/, '--seed 8') });
+    const otherSeed = await ask(page, 'scenario', {
+      type: 'scenario',
+      text: text.replace(/--seed \d+/, '--seed 8'),
+    });
     expect(otherSeed.hash).not.toBe(inNode);
   });
 }

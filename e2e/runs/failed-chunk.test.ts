@@ -2,29 +2,33 @@ import { Playground } from '../support/playground.ts';
 import { FRESH_BROWSER, test } from '../support/shared-tab.ts';
 import { expect } from '@playwright/test';
 
-test('the page keeps working when a dialog and a panel fail to load, and a reload recovers', FRESH_BROWSER, async ({ page }) => {
-  const missing = /\/assets\/(?:ShareDialog|Terminal)-[^/]*\.js$/;
-  await page.route(missing, (route) => route.fulfill({ status: 404 }));
-  const playground = new Playground(page);
-  await playground.open();
+test(
+  'the page keeps working when a dialog and a panel fail to load, and a reload recovers',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    const missing = /\/assets\/(?:ShareDialog|Terminal)-[^/]*\.js$/;
+    await page.route(missing, (route) => route.fulfill({ status: 404 }));
+    const playground = new Playground(page);
+    await playground.open();
 
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('alert')).toContainText('could not be loaded');
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Help, legend and keys' }).click();
-  await expect(dialog).toContainText('Legend');
-  await dialog.getByRole('button', { name: 'Close' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const dialog = page.getByRole('dialog');
+    await expect(dialog.getByRole('alert')).toContainText('could not be loaded');
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await expect(dialog).toContainText('Legend');
+    await dialog.getByRole('button', { name: 'Close' }).click();
 
-  await playground.openPanel('Terminal');
-  const message = page.getByRole('main').getByRole('alert');
-  await expect(message).toContainText('could not be loaded');
-  await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
+    await playground.openPanel('Terminal');
+    const message = page.getByRole('main').getByRole('alert');
+    await expect(message).toContainText('could not be loaded');
+    await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
 
-  await page.unroute(missing);
-  await message.getByRole('button', { name: 'Reload' }).click();
-  await expect(playground.terminal).toBeVisible();
-});
+    await page.unroute(missing);
+    await message.getByRole('button', { name: 'Reload' }).click();
+    await expect(playground.terminal).toBeVisible();
+  },
+);
 
 for (const [part, file] of [
   ['its text', '03-first-election'],
@@ -52,16 +56,22 @@ for (const [part, file, address] of [
   });
 }
 
-test('a rendering error stays within its panel, which can be tried again', FRESH_BROWSER, async ({ page }) => {
-  const broken = `export function Terminal() { if (!document.body.dataset.fixed) throw new Error('broken'); return 'It works again.'; }`;
-  await page.route('**/assets/Terminal-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: broken }));
-  const playground = new Playground(page);
-  await playground.open();
-  await playground.openPanel('Details');
-  await playground.openPanel('Terminal');
-  await expect(page.getByRole('alert')).toContainText('could not be displayed');
-  await expect(page.getByRole('tabpanel')).toBeVisible();
-  await page.evaluate(() => (document.body.dataset['fixed'] = 'yes'));
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByText('It works again.')).toBeVisible();
-});
+test(
+  'a rendering error stays within its panel, which can be tried again',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    const broken = `export function Terminal() { if (!document.body.dataset.fixed) throw new Error('broken'); return 'It works again.'; }`;
+    await page.route('**/assets/Terminal-*.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: broken }),
+    );
+    const playground = new Playground(page);
+    await playground.open();
+    await playground.openPanel('Details');
+    await playground.openPanel('Terminal');
+    await expect(page.getByRole('alert')).toContainText('could not be displayed');
+    await expect(page.getByRole('tabpanel')).toBeVisible();
+    await page.evaluate(() => (document.body.dataset['fixed'] = 'yes'));
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.getByText('It works again.')).toBeVisible();
+  },
+);

@@ -16,7 +16,10 @@ for (const [address, message] of [
   ['?lesson=03-first-election&beat=two', 'step that does not exist: “beat=two”'],
   ['?client-port=70000', 'invalid port'],
   ['?utm_source=mail&scenario=split', 'unknown parameter, which was ignored: “scenario=split”'],
-  ['#lesson=03-first-election', 'unknown parameter, which was ignored: “#lesson=03-first-election”'],
+  [
+    '#lesson=03-first-election',
+    'unknown parameter, which was ignored: “#lesson=03-first-election”',
+  ],
 ] as const) {
   test(`${address} is reported`, async ({ page }) => {
     await page.goto(`./${address}`);
@@ -24,17 +27,26 @@ for (const [address, message] of [
   });
 }
 
-test('a command typed while a link is replayed applies at the moment of the link', FRESH_BROWSER, async ({ page, playground }) => {
-  const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(15_000_000, 'put', 'late', 'from-the-link')] };
-  // Without this file the conductor shows the start of the run, but cannot replay it yet.
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/assets\/calls-[^/]*\.js$/, (route) => released.then(() => route.continue()));
-  await page.goto(`./#${standingLink(spec, 20_000_000, { panels: 'terminal' })}`);
-  await playground.type('etcdctl get late');
-  release();
-  await expect.poll(() => playground.seconds()).toBeGreaterThanOrEqual(20);
-  await playground.resume();
-  await expect(playground.output).toContainText('from-the-link');
-  await expect(page.getByText('this is a new branch')).toBeHidden();
-});
+test(
+  'a command typed while a link is replayed applies at the moment of the link',
+  FRESH_BROWSER,
+  async ({ page, playground }) => {
+    const spec = {
+      ...newRunSpec(1, defaultRunOptions()),
+      commands: [etcdctlAt(15_000_000, 'put', 'late', 'from-the-link')],
+    };
+    // Without this file the conductor shows the start of the run, but cannot replay it yet.
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/\/assets\/calls-[^/]*\.js$/, (route) =>
+      released.then(() => route.continue()),
+    );
+    await page.goto(`./#${standingLink(spec, 20_000_000, { panels: 'terminal' })}`);
+    await playground.type('etcdctl get late');
+    release();
+    await expect.poll(() => playground.seconds()).toBeGreaterThanOrEqual(20);
+    await playground.resume();
+    await expect(playground.output).toContainText('from-the-link');
+    await expect(page.getByText('this is a new branch')).toBeHidden();
+  },
+);

@@ -25,14 +25,18 @@ class MemberWorkers {
   async list(): Promise<string[]> {
     const { targetInfos } = await this.#session.send('Target.getTargets', { filter: [{}] });
     const own = targetInfos.filter(
-      ({ type, url, browserContextId }) => type === 'worker' && url.includes('/node-worker-') && browserContextId === this.#context,
+      ({ type, url, browserContextId }) =>
+        type === 'worker' && url.includes('/node-worker-') && browserContextId === this.#context,
     );
     return own.map(({ targetId }) => targetId);
   }
 
   /** Has one run a script. */
   async run(targetId: string, expression: string): Promise<void> {
-    const { sessionId } = await this.#session.send('Target.attachToTarget', { targetId, flatten: false });
+    const { sessionId } = await this.#session.send('Target.attachToTarget', {
+      targetId,
+      flatten: false,
+    });
     const message = JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression } });
     await this.#session.send('Target.sendMessageToTarget', { sessionId, message });
   }
@@ -46,12 +50,18 @@ test('each member has a worker of its own, and nobody notices when these die', a
   await playground.open();
   const workers = await MemberWorkers.of(page);
   const put = async (key: string): Promise<void> => {
-    await playground.type(`etcdctl put ${key} v && etcdctl get ${key} --print-value-only | sed s/^/${key}-/`);
+    await playground.type(
+      `etcdctl put ${key} v && etcdctl get ${key} --print-value-only | sed s/^/${key}-/`,
+    );
     await expect(playground.output).toContainText(`${key}-v`, { timeout: 20_000 });
   };
   const dead = new Set<string>();
   for (const key of ['a', 'b']) {
-    await expect.poll(async () => (await workers.list()).filter((id) => !dead.has(id)).length, { timeout: 20_000 }).toBe(3);
+    await expect
+      .poll(async () => (await workers.list()).filter((id) => !dead.has(id)).length, {
+        timeout: 20_000,
+      })
+      .toBe(3);
     for (const id of await workers.list()) {
       await workers.run(id, DIES);
       dead.add(id);
@@ -65,7 +75,8 @@ test('each member has a worker of its own, and nobody notices when these die', a
   await page.getByLabel('Pace').selectOption('1');
   await expect.poll(async () => workers.list()).toHaveLength(3);
   await put('d');
-  for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) await expect(playground.member(name)).toHaveAccessibleName(/, up/);
+  for (const name of ['etcd-1', 'etcd-2', 'etcd-3'])
+    await expect(playground.member(name)).toHaveAccessibleName(/, up/);
   await expect(page.getByRole('alert')).toHaveCount(0);
   await playground.type('play script | grep -c crash | sed s/^/crashes-/');
   await expect(playground.output).toContainText('crashes-0');

@@ -7,8 +7,14 @@ import { expect, Playground, test } from '../support/playground.ts';
 import { etcdctlAt, standingLink } from '../support/standing-link.ts';
 
 /** Clicks, and reads the file that the page saves. */
-async function savedBy(page: Page, button: string): Promise<{ readonly name: string; readonly bytes: Buffer }> {
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()]);
+async function savedBy(
+  page: Page,
+  button: string,
+): Promise<{ readonly name: string; readonly bytes: Buffer }> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: button }).click(),
+  ]);
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
@@ -37,32 +43,47 @@ test.describe('sharing', () => {
     expect(text).not.toContain('class=');
     expect(text).not.toContain('var(--');
     const png = await savedBy(page, 'Space-time diagram (PNG)');
-    expect([...png.bytes.subarray(1, 4)].map((byte) => String.fromCharCode(byte)).join('')).toBe('PNG');
+    expect([...png.bytes.subarray(1, 4)].map((byte) => String.fromCharCode(byte)).join('')).toBe(
+      'PNG',
+    );
     expect(png.bytes.length).toBeGreaterThan(10_000);
   });
 
   test('speaks to Mermaid, to ShiViz, and to whoever reads JSON', async ({ page }) => {
     await page.getByRole('button', { name: 'Copy as Mermaid' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
-    expect(await copied(page)).toMatch(/^sequenceDiagram\n +participant p0 as you\n[^]*->>[^]*put foo bar/);
+    expect(await copied(page)).toMatch(
+      /^sequenceDiagram\n +participant p0 as you\n[^]*->>[^]*put foo bar/,
+    );
     const shiviz = await savedBy(page, 'Save for ShiViz');
     expect(shiviz.bytes.toString('utf8')).toMatch(/\netcd-1 \{[^}]*"etcd-1":\d+/);
     const trace = await savedBy(page, 'Save its trace (JSON)');
-    const file = JSON.parse(trace.bytes.toString('utf8')) as { events: { type: string }[]; run: { commands: unknown[] } }; // just saved
+    const file = JSON.parse(trace.bytes.toString('utf8')) as {
+      events: { type: string }[];
+      run: { commands: unknown[] };
+    }; // just saved
     expect(file.events.some((event) => event.type === 'applied')).toBe(true);
     expect(file.run.commands.length).toBeGreaterThan(0);
   });
 
   test('shows the link as a code for a camera, and breaks no rule of access', async ({ page }) => {
     await page.getByRole('button', { name: 'QR code' }).click();
-    await expect(page.getByRole('img', { name: 'The link to this run as a QR code' })).toBeVisible();
+    await expect(
+      page.getByRole('img', { name: 'The link to this run as a QR code' }),
+    ).toBeVisible();
     expect(await findings(page)).toEqual([]);
   });
 
-  test('opens a saved trace at its last instant, and says what is wrong with another file', async ({ page, playground }) => {
+  test('opens a saved trace at its last instant, and says what is wrong with another file', async ({
+    page,
+    playground,
+  }) => {
     const trace = await savedBy(page, 'Save its trace (JSON)');
     const open = async (name: string, buffer: Buffer): Promise<void> => {
-      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: 'Open a file…' }).click()]);
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        page.getByRole('button', { name: 'Open a file…' }).click(),
+      ]);
       await chooser.setFiles({ name, mimeType: 'application/json', buffer });
     };
     await open('broken.json', Buffer.from('{"etcd-playground run": 1,\n"seed": "x"}'));
@@ -71,12 +92,18 @@ test.describe('sharing', () => {
     await open(trace.name, trace.bytes);
     await expect(page.getByRole('dialog')).toBeHidden();
     // The run before stood at the same instant, but at its present.
-    await expect(page.getByText(`The past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`)).toBeVisible();
+    await expect(
+      page.getByText(`The past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
+    ).toBeVisible();
     await playground.resume();
     await expect(await playground.request('get', 'foo')).toContainText('bar');
   });
 
-  test('gives a link that opens at this instant, standing still, with the panel that was open', async ({ page, browser, baseURL }) => {
+  test('gives a link that opens at this instant, standing still, with the panel that was open', async ({
+    page,
+    browser,
+    baseURL,
+  }) => {
     await page.getByRole('button', { name: 'Close' }).click();
     await page.getByRole('button', { name: /^Details/ }).click();
     await page.getByRole('tab', { name: 'Safety' }).click();
@@ -88,14 +115,20 @@ test.describe('sharing', () => {
     const other = new Playground(await context.newPage());
     await other.page.goto(await copied(page));
     await expect.poll(async () => other.seconds(), { timeout: 20_000 }).toBeCloseTo(instant, 2);
-    await expect(other.page.getByRole('tab', { name: 'Safety' })).toHaveAttribute('aria-selected', 'true');
+    await expect(other.page.getByRole('tab', { name: 'Safety' })).toHaveAttribute(
+      'aria-selected',
+      'true',
+    );
     await other.page.waitForTimeout(300);
     expect(await other.seconds()).toBeCloseTo(instant, 2);
     await context.close();
   });
 });
 
-test('another link in the address opens without a reload, and the way back leads to the stored cluster', async ({ page, playground }) => {
+test('another link in the address opens without a reload, and the way back leads to the stored cluster', async ({
+  page,
+  playground,
+}) => {
   await playground.open();
   await expect(await playground.request('put', 'foo', { value: 'mine' })).toContainText('OK');
   const loadedAt = await page.evaluate(() => performance.timeOrigin);
@@ -104,7 +137,9 @@ test('another link in the address opens without a reload, and the way back leads
   await expect(playground.runLine).toContainText('5 members · seed 7 ');
   await expect.poll(() => playground.seconds()).toBe(2);
   await page.keyboard.press('b');
-  await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('bookmarks');
+  await expect
+    .poll(() => page.evaluate(() => JSON.stringify(history.state)))
+    .toContain('bookmarks');
 
   await page.goBack();
   await expect(page.getByText('You are back where you were')).toBeVisible();
@@ -116,19 +151,27 @@ test('another link in the address opens without a reload, and the way back leads
   expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);
 });
 
-test('a reload keeps a run from a link with its bookmarks, and a scenario that was opened here', async ({ page, playground }) => {
+test('a reload keeps a run from a link with its bookmarks, and a scenario that was opened here', async ({
+  page,
+  playground,
+}) => {
   const marks = page.getByRole('button', { name: /1 bookmark/ });
   await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 2_000_000, {})}`);
   await expect.poll(async () => playground.seconds(), { timeout: 60_000 }).toBeCloseTo(2, 2);
   await page.keyboard.press('b');
   await expect(marks).toBeVisible();
-  await expect.poll(async () => page.evaluate(() => JSON.stringify(history.state)), { timeout: 30_000 }).toContain('bookmarks');
+  await expect
+    .poll(async () => page.evaluate(() => JSON.stringify(history.state)), { timeout: 30_000 })
+    .toContain('bookmarks');
   await page.reload();
   await expect(marks).toBeVisible({ timeout: 60_000 });
   await expect.poll(async () => playground.seconds()).toBeCloseTo(2, 2);
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-  await page.getByRole('listitem', { name: 'The leader dies' }).getByRole('button', { name: 'Open' }).click();
+  await page
+    .getByRole('listitem', { name: 'The leader dies' })
+    .getByRole('button', { name: 'Open' })
+    .click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
   await page.reload();
@@ -139,8 +182,14 @@ for (const [line, warnings] of [
   ['put a 1', []],
   ['user add alice:pw', [/This run contains credentials/]],
 ] as const) {
-  test(`the Share dialog shows ${warnings.length} warnings after etcdctl ${line}`, async ({ playground, page }) => {
-    const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(4_000_000, ...line.split(' '))] };
+  test(`the Share dialog shows ${warnings.length} warnings after etcdctl ${line}`, async ({
+    playground,
+    page,
+  }) => {
+    const spec = {
+      ...newRunSpec(1, defaultRunOptions()),
+      commands: [etcdctlAt(4_000_000, ...line.split(' '))],
+    };
     await playground.open(standingLink(spec, 5_000_000, {}));
     await page.getByRole('button', { name: 'Share' }).click();
     await expect(page.getByRole('button', { name: 'Copy the link' })).toBeVisible();

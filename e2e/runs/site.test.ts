@@ -28,13 +28,16 @@ test.describe('the built site', () => {
     await page.goto('./');
     const outcome = await page.evaluate(async () => {
       const violations: string[] = [];
-      document.addEventListener('securitypolicyviolation', (event) => violations.push(event.effectiveDirective));
+      document.addEventListener('securitypolicyviolation', (event) =>
+        violations.push(event.effectiveDirective),
+      );
       const script = document.createElement('script');
       script.textContent = 'globalThis.smuggled = true';
       document.body.append(script);
       await fetch('https://example.com/').catch(() => undefined);
       // They are told after what they are about.
-      for (let waited = 0; violations.length < 2 && waited < 100; waited++) await new Promise((resolve) => setTimeout(resolve, 50));
+      for (let waited = 0; violations.length < 2 && waited < 100; waited++)
+        await new Promise((resolve) => setTimeout(resolve, 50));
       return { violations, smuggled: 'smuggled' in globalThis };
     });
     expect(outcome.smuggled).toBe(false);
@@ -44,7 +47,9 @@ test.describe('the built site', () => {
 
   test('opens again without a network', async ({ page }) => {
     await page.goto('./');
-    await page.evaluate(async () => navigator.serviceWorker.ready.then((registration) => registration.active?.state));
+    await page.evaluate(async () =>
+      navigator.serviceWorker.ready.then((registration) => registration.active?.state),
+    );
     await new Playground(page).goOffline();
     await page.reload();
     await new Playground(page).waitForLeader();
@@ -61,11 +66,15 @@ test.describe('the built site', () => {
     await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
   });
 
-  test('deletes its own stored data, and none of another site or deployment on the origin', async ({ page }) => {
+  test('deletes its own stored data, and none of another site or deployment on the origin', async ({
+    page,
+  }) => {
     const playground = new Playground(page);
     await page.goto('./');
     await page.evaluate(async () => {
-      await (await caches.open('etcd-playground-0123456789abcdef')).put('/fork/offline.js', new Response(''));
+      await (
+        await caches.open('etcd-playground-0123456789abcdef')
+      ).put('/fork/offline.js', new Response(''));
       localStorage.setItem('other', '1');
       for (const name of ['real-clusters', 'etcd-playground/real-clusters']) {
         const request = indexedDB.open(name);
@@ -77,7 +86,9 @@ test.describe('the built site', () => {
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await page.getByRole('button', { name: 'Help, legend and keys' }).click();
     await page.getByRole('button', { name: 'Delete all stored data' }).click();
-    await playground.begin(async () => page.getByRole('button', { name: 'Really delete?' }).click());
+    await playground.begin(async () =>
+      page.getByRole('button', { name: 'Really delete?' }).click(),
+    );
     const stored = async () => ({
       caches: await caches.keys(),
       databases: (await indexedDB.databases()).map(({ name = '' }) => name).toSorted(),
@@ -94,9 +105,14 @@ test.describe('the built site', () => {
       });
   });
 
-  test('opens the third-party licenses from the help, even without a network', async ({ page, context }) => {
+  test('opens the third-party licenses from the help, even without a network', async ({
+    page,
+    context,
+  }) => {
     await page.goto('./');
-    await page.evaluate(async () => navigator.serviceWorker.ready.then((registration) => registration.active?.state));
+    await page.evaluate(async () =>
+      navigator.serviceWorker.ready.then((registration) => registration.active?.state),
+    );
     await new Playground(page).goOffline();
     await page.reload();
     await page.getByRole('button', { name: 'Help, legend and keys' }).click();

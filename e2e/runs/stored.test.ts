@@ -5,7 +5,10 @@ test.use(LOADS_PAGE);
 
 /** What a reload, a second tab and a browser without files do to the cluster. */
 test.describe('the stored cluster', () => {
-  test('is at the same instant after a reload, with its keys on its disks', async ({ playground, page }) => {
+  test('is at the same instant after a reload, with its keys on its disks', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'kept' });
     await expect(playground.answers).toContainText('OK');
@@ -16,7 +19,9 @@ test.describe('the stored cluster', () => {
     const instant = await playground.seconds();
 
     await page.reload();
-    await expect(page.getByText(`You are back where you were, at ${String(instant)}`)).toBeVisible();
+    await expect(
+      page.getByText(`You are back where you were, at ${String(instant)}`),
+    ).toBeVisible();
     await expect(playground.member(leader)).toHaveAccessibleName(/down/);
     // Time was stopped, and it stays so.
     await expect.poll(() => playground.seconds()).toBe(instant);
@@ -35,7 +40,8 @@ test.describe('the stored cluster', () => {
     test.slow();
     await playground.open();
     await playground.openPanel('Terminal');
-    const answered = async (): Promise<number> => ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0;
+    const answered = async (): Promise<number> =>
+      ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0;
     for (let round = 1; round <= 3; round++) {
       await page.getByLabel('Pace').selectOption('fastest');
       await playground.type(`for i in $(seq 1 2000); do etcdctl put r${String(round)}/k$i v; done`);
@@ -44,21 +50,32 @@ test.describe('the stored cluster', () => {
       await page.reload();
       await expect(page.getByText('You are back where you were')).toBeVisible();
       await playground.openPanel('Terminal');
-      await playground.type(`echo keys $(etcdctl get r${String(round)}/ --prefix --keys-only | grep -c k)`);
+      await playground.type(
+        `echo keys $(etcdctl get r${String(round)}/ --prefix --keys-only | grep -c k)`,
+      );
       await expect(playground.output).toContainText(/keys \d+/, { timeout: 20_000 });
       const keys = Number(/keys (\d+)/.exec((await playground.output.textContent()) ?? '')?.[1]);
       expect(keys).toBeGreaterThanOrEqual(oks);
     }
   });
 
-  test('belongs to one tab; a second one gets its own and says so', async ({ playground, context }) => {
+  test('belongs to one tab; a second one gets its own and says so', async ({
+    playground,
+    context,
+  }) => {
     await playground.open();
     await playground.request('put', 'mine', { value: 'first' });
     await expect(playground.answers).toContainText('OK');
     const second = await context.newPage();
     await second.goto('./');
-    await expect(second.getByText('Another tab has the stored cluster.')).toBeVisible({ timeout: 30_000 });
-    await expect(second.getByRole('banner').getByRole('status')).toHaveAttribute('aria-label', /leads term/, { timeout: 15_000 });
+    await expect(second.getByText('Another tab has the stored cluster.')).toBeVisible({
+      timeout: 30_000,
+    });
+    await expect(second.getByRole('banner').getByRole('status')).toHaveAttribute(
+      'aria-label',
+      /leads term/,
+      { timeout: 15_000 },
+    );
     const other = new Playground(second);
     await other.setSpeed('1×');
     const missing = await other.request('get', 'mine');
@@ -75,7 +92,9 @@ test.describe('the stored cluster', () => {
     await expect(playground.answers).toContainText('OK');
     await page.getByRole('button', { name: 'Help, legend and keys' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete all stored data' }).click();
-    await playground.begin(async () => page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click());
+    await playground.begin(async () =>
+      page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click(),
+    );
     const answer = await playground.request('get', 'foo');
     await expect(answer).toContainText('done');
     await expect(answer).not.toContainText('gone');
@@ -86,14 +105,29 @@ test.describe('the stored cluster', () => {
     await expect(again).not.toContainText('gone');
   });
 
-  test('is deleted without touching the caches of other sites on the origin', FRESH_BROWSER, async ({ playground, page }) => {
-    await playground.open();
-    await page.evaluate(async () => void (await Promise.all([caches.open('another-project'), caches.open('etcd-playground-old')])));
-    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Delete all stored data' }).click();
-    await playground.begin(async () => page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click());
-    await expect.poll(() => page.evaluate(() => caches.keys())).toEqual(['another-project']);
-  });
+  test(
+    'is deleted without touching the caches of other sites on the origin',
+    FRESH_BROWSER,
+    async ({ playground, page }) => {
+      await playground.open();
+      await page.evaluate(
+        async () =>
+          void (await Promise.all([
+            caches.open('another-project'),
+            caches.open('etcd-playground-old'),
+          ])),
+      );
+      await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: 'Delete all stored data' })
+        .click();
+      await playground.begin(async () =>
+        page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click(),
+      );
+      await expect.poll(() => page.evaluate(() => caches.keys())).toEqual(['another-project']);
+    },
+  );
 });
 
 test.describe('a browser that keeps nothing', FRESH_BROWSER, () => {
@@ -123,7 +157,9 @@ test.describe('a start', FRESH_BROWSER, () => {
       if (!hangs) await route.continue();
     });
     await page.goto('./');
-    await expect(page.getByText('The cluster is taking a long time to start.')).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByText('The cluster is taking a long time to start.')).toBeVisible({
+      timeout: 30_000,
+    });
     hangs = false;
     await page.getByRole('button', { name: 'Try again' }).click();
     await playground.waitForLeader();
@@ -131,10 +167,16 @@ test.describe('a start', FRESH_BROWSER, () => {
   });
 
   test('whose worker never begins goes on with another one', async ({ playground, page }) => {
-    await page.route('**/simulation-worker*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }), { times: 1 });
+    await page.route(
+      '**/simulation-worker*.js',
+      (route) => route.fulfill({ contentType: 'text/javascript', body: '' }),
+      { times: 1 },
+    );
     await page.goto('./');
     await expect(playground.member('etcd-3')).toBeVisible();
-    await expect.poll(() => page.workers().filter((worker) => worker.url().includes('simulation'))).toHaveLength(1);
+    await expect
+      .poll(() => page.workers().filter((worker) => worker.url().includes('simulation')))
+      .toHaveLength(1);
   });
 
   test('in a browser that is too old is a sentence', async ({ page }) => {
@@ -147,7 +189,10 @@ test.describe('a start', FRESH_BROWSER, () => {
 });
 
 test.describe('a link', () => {
-  test('that holds no run is refused with a reason, and nothing is lost', async ({ playground, page }) => {
+  test('that holds no run is refused with a reason, and nothing is lost', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'kept' });
     await expect(playground.answers).toContainText('OK');
@@ -162,32 +207,36 @@ test.describe('a link', () => {
     await expect(answer).toContainText('kept');
   });
 
-  test('brings another browser to the same run', FRESH_BROWSER, async ({ playground, page, browser, baseURL }) => {
-    await page.addInitScript(() => {
-      Object.defineProperty(navigator.clipboard, 'writeText', {
-        value: (text: string) => ((globalThis as { copied?: string }).copied = text),
+  test(
+    'brings another browser to the same run',
+    FRESH_BROWSER,
+    async ({ playground, page, browser, baseURL }) => {
+      await page.addInitScript(() => {
+        Object.defineProperty(navigator.clipboard, 'writeText', {
+          value: (text: string) => ((globalThis as { copied?: string }).copied = text),
+        });
       });
-    });
-    await playground.open();
-    await playground.request('put', 'foo', { value: 'shared' });
-    await expect(playground.answers).toContainText('OK');
-    await playground.pause();
-    const instant = await playground.seconds();
-    await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByRole('button', { name: 'Copy the link' }).click();
-    await expect(page.getByText('Copied.')).toBeVisible();
-    const link = await page.evaluate(() => (globalThis as { copied?: string }).copied);
-    const context = await browser.newContext(baseURL === undefined ? {} : { baseURL });
-    const other = new Playground(await context.newPage());
-    await other.page.goto(link ?? '');
-    await other.waitForLeader();
-    // A link that was copied while time stood opens with time standing.
-    await other.setSpeed('10×');
-    await other.resume();
-    const run = await page.getByText(/^3 members · seed \d+/).textContent();
-    await expect(other.page.getByText(run ?? '')).toBeVisible();
-    await expect.poll(async () => other.seconds(), { timeout: 30_000 }).toBeGreaterThan(instant);
-    await expect(await other.request('get', 'foo')).toContainText('shared');
-    await context.close();
-  });
+      await playground.open();
+      await playground.request('put', 'foo', { value: 'shared' });
+      await expect(playground.answers).toContainText('OK');
+      await playground.pause();
+      const instant = await playground.seconds();
+      await page.getByRole('button', { name: 'Share' }).click();
+      await page.getByRole('button', { name: 'Copy the link' }).click();
+      await expect(page.getByText('Copied.')).toBeVisible();
+      const link = await page.evaluate(() => (globalThis as { copied?: string }).copied);
+      const context = await browser.newContext(baseURL === undefined ? {} : { baseURL });
+      const other = new Playground(await context.newPage());
+      await other.page.goto(link ?? '');
+      await other.waitForLeader();
+      // A link that was copied while time stood opens with time standing.
+      await other.setSpeed('10×');
+      await other.resume();
+      const run = await page.getByText(/^3 members · seed \d+/).textContent();
+      await expect(other.page.getByText(run ?? '')).toBeVisible();
+      await expect.poll(async () => other.seconds(), { timeout: 30_000 }).toBeGreaterThan(instant);
+      await expect(await other.request('get', 'foo')).toContainText('shared');
+      await context.close();
+    },
+  );
 });

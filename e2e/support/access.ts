@@ -9,7 +9,10 @@ interface Looked {
   readonly rules?: readonly string[];
 }
 
-export async function findings(page: Page, { part, rules }: Looked = {}): Promise<readonly string[]> {
+export async function findings(
+  page: Page,
+  { part, rules }: Looked = {},
+): Promise<readonly string[]> {
   // Sending and compiling axe takes longer than most looks.
   const isThere = await page.evaluate(() => 'axe' in globalThis);
   // The site has no frames of others, and only what is wrong is wanted: without that each look would open a page of its
@@ -20,14 +23,17 @@ export async function findings(page: Page, { part, rules }: Looked = {}): Promis
   if (part !== undefined) builder.include(part);
   if (rules !== undefined) builder.withRules([...rules]);
   const { violations } = await builder.analyze();
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html.slice(0, 160)).join(' | ')}`);
+  return violations.map(
+    ({ id, nodes }) => `${id}: ${nodes.map((node) => node.html.slice(0, 160)).join(' | ')}`,
+  );
 }
 
 /** At once, and not by the page's own button, which may lie under a dialog. */
 const showTheme = (page: Page, theme: 'light' | 'dark'): Promise<void> =>
   page.evaluate((wanted) => {
     document.documentElement.dataset['theme'] = wanted;
-    for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
+    for (const animation of document.getAnimations())
+      if (animation instanceof CSSTransition) animation.finish();
   }, theme);
 
 /** The same in both themes; they differ in their colours alone, and so does what is asked. */

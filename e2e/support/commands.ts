@@ -8,9 +8,13 @@ const commands: ChildProcess[] = [];
 
 /** Starts `etcd-playground` on a free port. @returns the address that it prints, with its secret */
 export function servePage(...args: readonly string[]): Promise<string> {
-  const command = spawn(process.execPath, [`${COMMANDS}/etcd-playground.mjs`, '--no-open', '--port', '0', ...args], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const command = spawn(
+    process.execPath,
+    [`${COMMANDS}/etcd-playground.mjs`, '--no-open', '--port', '0', ...args],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
   commands.push(command);
   return new Promise((resolve, reject) => {
     let said = '';
@@ -29,7 +33,11 @@ export function endServing(): void {
 
 /** Runs a command to its end. @returns what it printed @throws Error if it fails */
 export function runCommand(name: 'chaos' | 'scenario', ...args: readonly string[]): string {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [`${COMMANDS}/${name}.mjs`, ...args], { encoding: 'utf8' });
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [`${COMMANDS}/${name}.mjs`, ...args],
+    { encoding: 'utf8' },
+  );
   if (status !== 0) throw new Error(`${name} ended with ${status}: ${stdout}${stderr}`);
   return stdout;
 }
@@ -37,7 +45,9 @@ export function runCommand(name: 'chaos' | 'scenario', ...args: readonly string[
 /** The hash of a scenario played in Node, in one thread, without a page. */
 export function hashInNode(file: string, ...args: readonly string[]): string {
   const printed = runCommand('scenario', file, '--hash', ...args);
-  const hash = /^trace sha256 ([0-9a-f]{64})$/.exec(printed.trimEnd().split('\n').at(-1) ?? '')?.[1];
+  const hash = /^trace sha256 ([0-9a-f]{64})$/.exec(
+    printed.trimEnd().split('\n').at(-1) ?? '',
+  )?.[1];
   if (hash === undefined) throw new Error(`no hash in the last line of: ${printed}`);
   return hash;
 }

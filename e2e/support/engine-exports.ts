@@ -16,4 +16,13 @@ function traceUntil(spec: RunSpec, at: number): string {
   return sim.traceHash().hash;
 }
 
-export const ENGINE = { decodeRunSpec, defaultRunOptions, encodeRunSpec, newRunSpec, runToFragment, seal, traceUntil, unseal };
+export const ENGINE = {
+  decodeRunSpec,
+  defaultRunOptions,
+  encodeRunSpec,
+  newRunSpec,
+  runToFragment,
+  seal,
+  traceUntil,
+  unseal,
+};

@@ -7,8 +7,23 @@ const FOLDER = 'node_modules/.cache/engine';
 
 // The process that lists the tests loads this before any that runs them.
 if (process.env['TEST_WORKER_INDEX'] === undefined)
-  execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', FOLDER, 'e2e/support/engine-exports.ts'], { cwd: ROOT });
+  execFileSync(
+    process.execPath,
+    ['tools/package/bundle-commands.mjs', FOLDER, 'e2e/support/engine-exports.ts'],
+    { cwd: ROOT },
+  );
 
-const bundle: { readonly ENGINE: typeof ENGINE } = await import(new URL(`${FOLDER}/engine-exports.mjs`, ROOT).href);
+const bundle: { readonly ENGINE: typeof ENGINE } = await import(
+  new URL(`${FOLDER}/engine-exports.mjs`, ROOT).href
+);
 
-export const { decodeRunSpec, defaultRunOptions, encodeRunSpec, newRunSpec, runToFragment, seal, traceUntil, unseal } = bundle.ENGINE;
+export const {
+  decodeRunSpec,
+  defaultRunOptions,
+  encodeRunSpec,
+  newRunSpec,
+  runToFragment,
+  seal,
+  traceUntil,
+  unseal,
+} = bundle.ENGINE;

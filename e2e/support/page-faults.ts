@@ -9,7 +9,10 @@ interface Rules {
 }
 
 /** All that is wrong, in words. @param view the window of the page */
-export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = window): readonly string[] {
+export function faultsOf(
+  { fits }: Rules,
+  view: Window & typeof globalThis = window,
+): readonly string[] {
   const { document, innerWidth, innerHeight, HTMLElement, SVGElement } = view;
   /** Half a pixel is rounding, and a border may lie over an edge. */
   const slack = 1.5;
@@ -19,27 +22,40 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
     readonly right: number;
     readonly bottom: number;
   }
-  const CONTROLS = 'button, select, input, textarea, a[href], summary, [role="tab"], [role="slider"], .member-button, .client-button';
+  const CONTROLS =
+    'button, select, input, textarea, a[href], summary, [role="tab"], [role="slider"], .member-button, .client-button';
   const nameOf = (element: Element): string => {
     const own = element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 40);
     return `${element.tagName.toLowerCase()}.${element.getAttribute('class') ?? ''} “${own}”`;
   };
-  const isSeen = (element: Element): boolean => element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+  const isSeen = (element: Element): boolean =>
+    element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
   const parentsOf = (element: Element): readonly Element[] => {
     const found: Element[] = [];
-    for (let at = element.parentElement; at !== null && at !== document.body; at = at.parentElement) found.push(at);
+    for (let at = element.parentElement; at !== null && at !== document.body; at = at.parentElement)
+      found.push(at);
     return found;
   };
   const clips = (element: Element): boolean => {
     const { overflowX, overflowY, clipPath } = getComputedStyle(element);
     return overflowX !== 'visible' || overflowY !== 'visible' || clipPath !== 'none';
   };
-  const scrolls = (element: Element): boolean => /auto|scroll/.test(getComputedStyle(element).overflow);
+  const scrolls = (element: Element): boolean =>
+    /auto|scroll/.test(getComputedStyle(element).overflow);
   const isOutside = (a: Box, b: Box): boolean =>
-    a.right <= b.left + slack || a.left >= b.right - slack || a.bottom <= b.top + slack || a.top >= b.bottom - slack;
+    a.right <= b.left + slack ||
+    a.left >= b.right - slack ||
+    a.bottom <= b.top + slack ||
+    a.top >= b.bottom - slack;
   const isInside = (a: Box, b: Box): boolean =>
-    a.left >= b.left - slack && a.right <= b.right + slack && a.top >= b.top - slack && a.bottom <= b.bottom + slack;
-  const middleOf = ({ left, top, right, bottom }: Box): readonly [number, number] => [(left + right) / 2, (top + bottom) / 2];
+    a.left >= b.left - slack &&
+    a.right <= b.right + slack &&
+    a.top >= b.top - slack &&
+    a.bottom <= b.bottom + slack;
+  const middleOf = ({ left, top, right, bottom }: Box): readonly [number, number] => [
+    (left + right) / 2,
+    (top + bottom) / 2,
+  ];
   const within = (box: Box, around: readonly Box[]): Box =>
     around.reduce<Box>(
       (rest, clip) => ({
@@ -54,7 +70,10 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
   /** It was put where it is not seen, as a whole: there was no room for it. */
   const isPutAway = (element: Element): boolean => {
     const own = element.getBoundingClientRect();
-    return parentsOf(element).some((parent) => clips(parent) && !scrolls(parent) && isOutside(own, parent.getBoundingClientRect()));
+    return parentsOf(element).some(
+      (parent) =>
+        clips(parent) && !scrolls(parent) && isOutside(own, parent.getBoundingClientRect()),
+    );
   };
 
   /** Why a control cannot be pressed, even where it is scrolled to. */
@@ -67,7 +86,8 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
       const [x, y] = middleOf(own);
       const [toX, toY] = middleOf(around);
       // A room enlarges its parts, and they scroll in px of their own.
-      const zoom = around.width / (parent instanceof HTMLElement ? parent.offsetWidth : around.width);
+      const zoom =
+        around.width / (parent instanceof HTMLElement ? parent.offsetWidth : around.width);
       parent.scrollBy({ left: (x - toX) / zoom, top: (y - toY) / zoom, behavior: 'instant' });
     }
     const own = control.getBoundingClientRect();
@@ -76,24 +96,41 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
     const hit = document.elementFromPoint(x, y);
     const label = control.closest('label');
     const isDrawn = control instanceof SVGElement;
-    const isHit = hit !== null && (control.contains(hit) || label?.contains(hit) === true || (isDrawn && hit instanceof SVGElement));
+    const isHit =
+      hit !== null &&
+      (control.contains(hit) ||
+        label?.contains(hit) === true ||
+        (isDrawn && hit instanceof SVGElement));
     for (const [parent, left, top] of places) parent.scrollTo({ left, top, behavior: 'instant' });
-    if (cutBy !== undefined) return `${nameOf(control)} is cut off by ${nameOf(cutBy).slice(0, 60)}`;
+    if (cutBy !== undefined)
+      return `${nameOf(control)} is cut off by ${nameOf(cutBy).slice(0, 60)}`;
     if (!isInside(own, window_)) return `${nameOf(control)} lies outside the window`;
-    return isHit ? undefined : `${nameOf(control)} is covered by ${hit === null ? 'nothing' : nameOf(hit).slice(0, 60)}`;
+    return isHit
+      ? undefined
+      : `${nameOf(control)} is covered by ${hit === null ? 'nothing' : nameOf(hit).slice(0, 60)}`;
   };
 
   /** Where a text is seen: its glyphs without the air of the line, within all that cuts it off. */
   const textsIn = (
     root: Element,
-  ): readonly { readonly text: string; readonly node: Element; readonly box: Box; readonly isCut: boolean }[] => {
+  ): readonly {
+    readonly text: string;
+    readonly node: Element;
+    readonly box: Box;
+    readonly isCut: boolean;
+  }[] => {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     const found: { text: string; node: Element; box: Box; isCut: boolean }[] = [];
     for (let at = walker.nextNode(); at !== null; at = walker.nextNode()) {
       const node = at.parentElement;
       const text = at.textContent?.trim() ?? '';
       // What moves lies over what it passes; what is chosen from is drawn by the browser.
-      if (node === null || text === '' || node.closest('title, option, .visually-hidden, .msg, .message-hit') !== null || !isSeen(node))
+      if (
+        node === null ||
+        text === '' ||
+        node.closest('title, option, .visually-hidden, .msg, .message-hit') !== null ||
+        !isSeen(node)
+      )
         continue;
       const outer = [node, ...parentsOf(node)].filter(clips);
       const around = outer.map((parent) => parent.getBoundingClientRect());
@@ -106,11 +143,18 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
       let isPartGone = false;
       for (const line of range.getClientRects()) {
         const air = line.height * 0.22;
-        const box = { left: line.left + 1, right: line.right - 1, top: line.top + air, bottom: line.bottom - air };
+        const box = {
+          left: line.left + 1,
+          right: line.right - 1,
+          top: line.top + air,
+          bottom: line.bottom - air,
+        };
         const [seen, kept] = [within(box, around), within(box, fixed)];
         if (box.right - box.left > 1 && kept.bottom - kept.top <= 1) isPartGone = true;
         if (seen.right - seen.left <= 1 || seen.bottom - seen.top <= 1) continue;
-        const isCut = kept.right - kept.left < box.right - box.left - 2 || kept.bottom - kept.top < (box.bottom - box.top) * 0.8;
+        const isCut =
+          kept.right - kept.left < box.right - box.left - 2 ||
+          kept.bottom - kept.top < (box.bottom - box.top) * 0.8;
         found.push({ text, node, box: seen, isCut });
       }
       // A text is there whole or not at all.
@@ -126,45 +170,74 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
       const box = disc.getBoundingClientRect();
       const [x, y] = middleOf(box);
       const name = disc.closest('.member-button')?.getAttribute('aria-label') ?? '';
-      const isScrolledAway = parentsOf(disc).some((parent) => scrolls(parent) && !isInside(box, parent.getBoundingClientRect()));
-      if (isScrolledAway) return document.documentElement.dataset['mode'] === 'page' ? [] : [`${name} is out of sight`];
-      const edges = [document.elementFromPoint(x, box.top), document.elementFromPoint(x, box.bottom)];
-      const cover = [...edges, document.elementFromPoint(box.left, y), document.elementFromPoint(box.right, y)].find(
-        (hit) => (hit?.closest('.cluster-view-drawing, .member-card, .context-menu') ?? null) === null,
+      const isScrolledAway = parentsOf(disc).some(
+        (parent) => scrolls(parent) && !isInside(box, parent.getBoundingClientRect()),
       );
-      return cover === undefined ? [] : [`${name} is covered by ${cover === null ? 'nothing' : nameOf(cover).slice(0, 60)}`];
+      if (isScrolledAway)
+        return document.documentElement.dataset['mode'] === 'page'
+          ? []
+          : [`${name} is out of sight`];
+      const edges = [
+        document.elementFromPoint(x, box.top),
+        document.elementFromPoint(x, box.bottom),
+      ];
+      const cover = [
+        ...edges,
+        document.elementFromPoint(box.left, y),
+        document.elementFromPoint(box.right, y),
+      ].find(
+        (hit) =>
+          (hit?.closest('.cluster-view-drawing, .member-card, .context-menu') ?? null) === null,
+      );
+      return cover === undefined
+        ? []
+        : [`${name} is covered by ${cover === null ? 'nothing' : nameOf(cover).slice(0, 60)}`];
     });
 
   /** Words of command lines that stand on two lines, though they would fit on one. */
   const brokenWords = (root: Element): readonly string[] =>
-    [...root.querySelectorAll('code, .tline:not(.tline-output, .tline-error)')].filter(isSeen).flatMap((line) => {
-      const walker = document.createTreeWalker(line, NodeFilter.SHOW_TEXT);
-      const room =
-        [line, ...parentsOf(line)].find((each) => getComputedStyle(each).display !== 'inline')?.getBoundingClientRect().width ?? 0;
-      const broken: string[] = [];
-      for (let at = walker.nextNode(); at !== null; at = walker.nextNode())
-        for (const { 0: word, index } of (at.textContent ?? '').matchAll(/[!-~]+/g)) {
-          const range = document.createRange();
-          range.setStart(at, index);
-          range.setEnd(at, index + word.length);
-          const parts = [...range.getClientRects()].filter(({ width }) => width > 0);
-          if (new Set(parts.map(({ top }) => Math.round(top))).size > 1 && parts.reduce((sum, { width }) => sum + width, 0) < room - 24)
-            broken.push(`“${word}” is broken`);
-        }
-      return broken;
-    });
+    [...root.querySelectorAll('code, .tline:not(.tline-output, .tline-error)')]
+      .filter(isSeen)
+      .flatMap((line) => {
+        const walker = document.createTreeWalker(line, NodeFilter.SHOW_TEXT);
+        const room =
+          [line, ...parentsOf(line)]
+            .find((each) => getComputedStyle(each).display !== 'inline')
+            ?.getBoundingClientRect().width ?? 0;
+        const broken: string[] = [];
+        for (let at = walker.nextNode(); at !== null; at = walker.nextNode())
+          for (const { 0: word, index } of (at.textContent ?? '').matchAll(/[!-~]+/g)) {
+            const range = document.createRange();
+            range.setStart(at, index);
+            range.setEnd(at, index + word.length);
+            const parts = [...range.getClientRects()].filter(({ width }) => width > 0);
+            if (
+              new Set(parts.map(({ top }) => Math.round(top))).size > 1 &&
+              parts.reduce((sum, { width }) => sum + width, 0) < room - 24
+            )
+              broken.push(`“${word}” is broken`);
+          }
+        return broken;
+      });
 
   /** Lists to choose from that are too narrow for what is chosen, and do not show that by an ellipsis. */
   const cutChoices = (root: Element): readonly string[] => {
     const ARROW = 14;
     const pen = document.createElement('canvas').getContext('2d');
     return [...root.querySelectorAll('select')].filter(isSeen).flatMap((select) => {
-      const { fontSize, fontFamily, paddingLeft, paddingRight, textOverflow } = getComputedStyle(select);
+      const { fontSize, fontFamily, paddingLeft, paddingRight, textOverflow } =
+        getComputedStyle(select);
       if (textOverflow === 'ellipsis') return [];
       const text = select.selectedOptions[0]?.text ?? '';
       if (pen !== null) pen.font = `${fontSize} ${fontFamily}`;
-      const room = select.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight) - ARROW;
-      return (pen?.measureText(text).width ?? 0) > room + slack ? [`the choice “${text}” is cut off`] : [];
+      const room =
+        select.clientWidth -
+        Number.parseFloat(paddingLeft) -
+        Number.parseFloat(paddingRight) -
+        ARROW;
+      return (pen?.measureText(text).width ?? 0) > room + slack
+        ? [`the choice “${text}” is cut off`]
+        : [];
     });
   };
 
@@ -172,23 +245,36 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
   const root = dialog ?? document.body;
   const faults: string[] = [];
   const page = document.documentElement;
-  if (page.scrollWidth > innerWidth) faults.push(`the page is ${page.scrollWidth - innerWidth} px too wide`);
-  if (fits && page.scrollHeight > innerHeight) faults.push(`the page is ${page.scrollHeight - innerHeight} px too high`);
+  if (page.scrollWidth > innerWidth)
+    faults.push(`the page is ${page.scrollWidth - innerWidth} px too wide`);
+  if (fits && page.scrollHeight > innerHeight)
+    faults.push(`the page is ${page.scrollHeight - innerHeight} px too high`);
   for (const control of root.querySelectorAll(CONTROLS)) {
-    if (!isSeen(control) || control.getBoundingClientRect().width === 0 || control.closest('.visually-hidden') !== null) continue;
+    if (
+      !isSeen(control) ||
+      control.getBoundingClientRect().width === 0 ||
+      control.closest('.visually-hidden') !== null
+    )
+      continue;
     if (isPutAway(control)) {
-      if (control.closest('.card, .one-row') === null) faults.push(`${nameOf(control)} is put away`);
+      if (control.closest('.card, .one-row') === null)
+        faults.push(`${nameOf(control)} is put away`);
       continue;
     }
     const fault = faultOf(control);
     if (fault !== undefined) faults.push(fault);
   }
-  faults.push(...(dialog === null ? hiddenMembers() : []), ...brokenWords(root), ...cutChoices(root));
+  faults.push(
+    ...(dialog === null ? hiddenMembers() : []),
+    ...brokenWords(root),
+    ...cutChoices(root),
+  );
   const texts = textsIn(root);
   texts.forEach((a, at) => {
     if (a.isCut) faults.push(`“${a.text.slice(0, 40)}” is cut off`);
     for (const b of texts.slice(at + 1))
-      if (a.node !== b.node && !isOutside(a.box, b.box)) faults.push(`“${a.text.slice(0, 40)}” and “${b.text.slice(0, 40)}” overlap`);
+      if (a.node !== b.node && !isOutside(a.box, b.box))
+        faults.push(`“${a.text.slice(0, 40)}” and “${b.text.slice(0, 40)}” overlap`);
   });
   return [...new Set(faults)];
 }

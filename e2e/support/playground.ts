@@ -64,7 +64,9 @@ export class Playground {
 
   /** A member on the stage, by name; its accessible name says role, term and state. */
   member(name: string): Locator {
-    return this.page.getByRole('region', { name: 'Stage' }).getByRole('button', { name: new RegExp(`^${name}, `) });
+    return this.page
+      .getByRole('region', { name: 'Stage' })
+      .getByRole('button', { name: new RegExp(`^${name}, `) });
   }
 
   get lastLine(): Locator {
@@ -92,10 +94,15 @@ export class Playground {
    * here costs both sides.
    * @returns what the pattern found
    */
-  async #untilHeadline(pattern: string, least: number, timeout: number): Promise<readonly string[]> {
+  async #untilHeadline(
+    pattern: string,
+    least: number,
+    timeout: number,
+  ): Promise<readonly string[]> {
     const found = await this.page.waitForFunction(
       (wanted) => {
-        const said = document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
+        const said =
+          document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
         const match = new RegExp(wanted.pattern, 'u').exec(said);
         return match !== null && Number(match[1]) >= wanted.least ? [...match] : undefined;
       },
@@ -115,7 +122,10 @@ export class Playground {
    * Does what begins another run, and waits until the page shows that one, with a leader: what is done before would go
    * with the old one.
    */
-  async begin(another: () => Promise<unknown>, options: { readonly timeout?: number } = {}): Promise<void> {
+  async begin(
+    another: () => Promise<unknown>,
+    options: { readonly timeout?: number } = {},
+  ): Promise<void> {
     const before = (await this.runLine.textContent()) ?? '';
     await another();
     await expect(this.runLine).not.toHaveText(before, { timeout: options.timeout ?? 20_000 });
@@ -123,7 +133,10 @@ export class Playground {
   }
 
   /** Chooses a member and presses one of its buttons. */
-  async toMember(name: string, button: 'Kill' | 'Restart' | 'Freeze' | 'Thaw' | 'Isolate' | 'Time out now'): Promise<void> {
+  async toMember(
+    name: string,
+    button: 'Kill' | 'Restart' | 'Freeze' | 'Thaw' | 'Isolate' | 'Time out now',
+  ): Promise<void> {
     const card = this.page.getByRole('region', { name, exact: true });
     // On its disc: between that and its name is the stage.
     if (!(await card.isVisible())) await this.member(name).locator('.disc').click();
@@ -142,7 +155,9 @@ export class Playground {
 
   async openRequests(): Promise<void> {
     // By the button, not by the form: that may still be on its way, and a second click would close it.
-    const button = this.page.getByRole('toolbar', { name: 'Stage' }).getByRole('button', { name: 'Request' });
+    const button = this.page
+      .getByRole('toolbar', { name: 'Stage' })
+      .getByRole('button', { name: 'Request' });
     if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
     await expect(this.requestForm).toBeVisible();
   }
@@ -158,7 +173,8 @@ export class Playground {
     await form.getByLabel('What').selectOption({ label: what });
     await form.getByLabel('Key', { exact: true }).fill(key);
     if (options.value !== undefined) await form.getByLabel('Value').fill(options.value);
-    if (options.through !== undefined) await form.getByLabel('through').selectOption(options.through);
+    if (options.through !== undefined)
+      await form.getByLabel('through').selectOption(options.through);
     await form.getByRole('button', { name: 'Send' }).click();
     // Until this request is listed, the first item is the previous one, whose text could satisfy an assertion.
     return this.answers
@@ -172,7 +188,8 @@ export class Playground {
   }
 
   async openPanel(name: 'Log' | 'Details' | 'Terminal'): Promise<void> {
-    const button = (pressed: boolean): Locator => this.page.getByRole('button', { name, exact: true, pressed });
+    const button = (pressed: boolean): Locator =>
+      this.page.getByRole('button', { name, exact: true, pressed });
     // The page may open it by itself meanwhile, as the log after the first request: a click that comes then would close
     // it.
     await expect(async () => {
@@ -184,7 +201,9 @@ export class Playground {
   /** Types a line in the terminal, once the command before it has ended. */
   async type(line: string): Promise<void> {
     await this.openPanel('Terminal');
-    await expect(this.terminal.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({ timeout: 20_000 });
+    await expect(this.terminal.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({
+      timeout: 20_000,
+    });
     const input = this.page.getByRole('textbox', { name: 'Command line' });
     await input.fill(line);
     await input.press('Enter');
@@ -246,7 +265,10 @@ export class Playground {
     await this.#stepUntil(step, (now) => now < before);
   }
 
-  async #stepUntil(step: () => Promise<void>, isThere: (seconds: number) => boolean): Promise<void> {
+  async #stepUntil(
+    step: () => Promise<void>,
+    isThere: (seconds: number) => boolean,
+  ): Promise<void> {
     await expect(async () => {
       await step();
       // A step that is asked for before the last one was looked up takes its place.

@@ -43,21 +43,29 @@ async function unload(page: Page): Promise<void> {
     localStorage.clear();
   });
   const session = await page.context().newCDPSession(page);
-  await session.send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'indexeddb,file_systems' });
+  await session.send('Storage.clearDataForOrigin', {
+    origin: new URL(page.url()).origin,
+    storageTypes: 'indexeddb,file_systems',
+  });
   await session.detach();
 }
 
 /** Whether a page shows a cluster of the site, so that it would open another link without being loaded again. */
 const isReady = async (page: Page, site: string): Promise<boolean> =>
   page.url().split(/[?#]/)[0] === site &&
-  page.evaluate(() => document.querySelector('.run-release') !== null && document.querySelector('.notice-grave') === null);
+  page.evaluate(
+    () =>
+      document.querySelector('.run-release') !== null &&
+      document.querySelector('.notice-grave') === null,
+  );
 
 /** The first address that the test goes to is opened in the loaded page, with a database of its own. */
 function keepLoaded(page: Page, site: string): void {
   page.goto = async (address) => {
     Reflect.deleteProperty(page, 'goto');
     const url = new URL(address, site);
-    if (url.origin + url.pathname !== site) throw new Error(`${address} is not the playground: use LOADS_PAGE`);
+    if (url.origin + url.pathname !== site)
+      throw new Error(`${address} is not the playground: use LOADS_PAGE`);
     url.searchParams.set('scope', randomUUID());
     await page.evaluate((href) => {
       sessionStorage.clear();
@@ -93,19 +101,27 @@ export const test = base.extend<{ readonly loadsPage: boolean }, WorkerFixtures>
       return;
     }
     const key = JSON.stringify([locale, hasTouch, isMobile]);
-    const context = sharedContexts.get(key) ?? (await browser.browserType().launchPersistentContext(''));
+    const context =
+      sharedContexts.get(key) ?? (await browser.browserType().launchPersistentContext(''));
     sharedContexts.set(key, context);
-    for (const shared of [context, ...context.pages()]) Object.assign(shared, { addInitScript: refuse, route: refuse, setOffline: refuse });
+    for (const shared of [context, ...context.pages()])
+      Object.assign(shared, { addInitScript: refuse, route: refuse, setOffline: refuse });
     await use(context);
     await reset(context);
   },
   page: async ({ context, viewport, colorScheme, contextOptions, loadsPage, baseURL }, use) => {
     const page: Page = context.pages()[0] ?? (await context.newPage());
-    if (used === page && !loadsPage && baseURL !== undefined && (await isReady(page, baseURL))) keepLoaded(page, baseURL);
+    if (used === page && !loadsPage && baseURL !== undefined && (await isReady(page, baseURL)))
+      keepLoaded(page, baseURL);
     else if (used !== undefined) await unload(used);
     used = undefined;
     if (viewport !== null) await page.setViewportSize(viewport);
-    await page.emulateMedia({ media: null, forcedColors: null, colorScheme, reducedMotion: contextOptions.reducedMotion ?? null });
+    await page.emulateMedia({
+      media: null,
+      forcedColors: null,
+      colorScheme,
+      reducedMotion: contextOptions.reducedMotion ?? null,
+    });
     await use(page);
   },
 });

@@ -20,6 +20,13 @@ export const etcdctlAt = (at: number, ...words: readonly string[]): TimedCommand
 });
 
 /** @param at virtual µs @param view what is open beside the stage @returns what stands after `#` */
-export function standingLink(spec: RunSpec, at: number, view: Readonly<Record<string, string>>): string {
-  return runToFragment(spec, { head: { at, trace: traceUntil(spec, at) }, view: { at: String(at), time: 'stands', ...view } });
+export function standingLink(
+  spec: RunSpec,
+  at: number,
+  view: Readonly<Record<string, string>>,
+): string {
+  return runToFragment(spec, {
+    head: { at, trace: traceUntil(spec, at) },
+    view: { at: String(at), time: 'stands', ...view },
+  });
 }

@@ -8,7 +8,10 @@ import { standingLink } from '../support/standing-link.ts';
 
 const SECOND = 1_000_000;
 
-const at = (seconds: number, command: SimCommand): TimedCommand => ({ at: Math.round(seconds * SECOND), command });
+const at = (seconds: number, command: SimCommand): TimedCommand => ({
+  at: Math.round(seconds * SECOND),
+  command,
+});
 
 const put = (seconds: number, name: string, endpoint = 2379): TimedCommand =>
   at(seconds, {
@@ -36,7 +39,13 @@ const TWO_LEADERS: readonly TimedCommand[] = [
   put(1.5, 'lost', 2579),
 ];
 
-export const CALM: State = { name: 'calm', seconds: 2.5, options: { nodes: 3 }, seed: 7, commands: [put(1, 'a'), put(1.5, 'b')] };
+export const CALM: State = {
+  name: 'calm',
+  seconds: 2.5,
+  options: { nodes: 3 },
+  seed: 7,
+  commands: [put(1, 'a'), put(1.5, 'b')],
+};
 
 export const STATES: readonly State[] = [
   CALM,
@@ -48,7 +57,13 @@ export const STATES: readonly State[] = [
     commands: [put(1, 'a'), at(1.1, { type: 'kill', nodes: ['leader'], powerLoss: false })],
   },
   // Without CheckQuorum an isolated leader does not step down.
-  { name: 'two-leaders', seconds: 2.95, options: { nodes: 5, checkQuorum: false }, seed: 7, commands: TWO_LEADERS },
+  {
+    name: 'two-leaders',
+    seconds: 2.95,
+    options: { nodes: 5, checkQuorum: false },
+    seed: 7,
+    commands: TWO_LEADERS,
+  },
   {
     name: 'truncation',
     seconds: 3.12,
@@ -72,14 +87,22 @@ export const STATES: readonly State[] = [
     seconds: 2.2,
     options: { nodes: 3 },
     seed: 7,
-    commands: [put(1, 'a'), at(1.2, { type: 'kill', nodes: ['followers'], powerLoss: false }), put(1.5, 'waits', 2579)],
+    commands: [
+      put(1, 'a'),
+      at(1.2, { type: 'kill', nodes: ['followers'], powerLoss: false }),
+      put(1.5, 'waits', 2579),
+    ],
   },
   {
     name: 'seven',
     seconds: 2.1,
     options: { nodes: 7 },
     seed: 7,
-    commands: [put(1, 'a'), at(1.2, { type: 'isolate', nodes: ['etcd-1', 'etcd-2'] }), put(1.4, 'b')],
+    commands: [
+      put(1, 'a'),
+      at(1.2, { type: 'isolate', nodes: ['etcd-1', 'etcd-2'] }),
+      put(1.4, 'b'),
+    ],
   },
   {
     name: 'violated',
@@ -91,12 +114,19 @@ export const STATES: readonly State[] = [
 ];
 
 /** Opens a link to a state, paused at its instant. `view` selects the panels, as in a shared link. */
-export async function openState(page: Page, state: State, view: Readonly<Record<string, string>>): Promise<void> {
+export async function openState(
+  page: Page,
+  state: State,
+  view: Readonly<Record<string, string>>,
+): Promise<void> {
   const { seconds, options, seed, commands } = state;
   const spec: RunSpec = { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands };
   await page.goto(`./#${standingLink(spec, Math.round(seconds * SECOND), view)}`);
   // Found by class, because its label depends on the language.
-  await expect(page.locator('.timeline-slider')).toHaveAttribute('aria-valuenow', String(Math.round(seconds * 1000)));
+  await expect(page.locator('.timeline-slider')).toHaveAttribute(
+    'aria-valuenow',
+    String(Math.round(seconds * 1000)),
+  );
 }
 
 const LOG = '.log-card';
@@ -133,5 +163,14 @@ export const LOOKS = [
     parts: ['.space-time-ground'],
     components: ['space-time'],
   },
-  { suffix: 'phone-dark', width: 390, height: 844, dark: true, locale: 'en-US', view: { stage: 'ring' }, parts: [], components: [] },
+  {
+    suffix: 'phone-dark',
+    width: 390,
+    height: 844,
+    dark: true,
+    locale: 'en-US',
+    view: { stage: 'ring' },
+    parts: [],
+    components: [],
+  },
 ] as const;

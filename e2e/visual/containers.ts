@@ -33,7 +33,12 @@ export async function containerSizes(page: Page): Promise<string> {
 }
 
 const parse = (sizes: string): Map<string, number> =>
-  new Map([...sizes.matchAll(/^(.+ (?:width|height)): (\d+)$/gm)].map(([, key = '', size]) => [key, Number(size)]));
+  new Map(
+    [...sizes.matchAll(/^(.+ (?:width|height)): (\d+)$/gm)].map(([, key = '', size]) => [
+      key,
+      Number(size),
+    ]),
+  );
 
 /**
  * Returns CSS that gives the containers their recorded sizes. A container that is too far off keeps its own size, so
@@ -53,7 +58,8 @@ export function pinningStyles(recorded: string, actual: string): string {
 export async function setStyles(page: Page, slot: number, css: string): Promise<void> {
   await page.evaluate(
     ([index, text]) => {
-      while (document.adoptedStyleSheets.length <= index) document.adoptedStyleSheets.push(new CSSStyleSheet());
+      while (document.adoptedStyleSheets.length <= index)
+        document.adoptedStyleSheets.push(new CSSStyleSheet());
       document.adoptedStyleSheets[index]?.replaceSync(text);
     },
     [slot, css] as const,

@@ -37,7 +37,8 @@ const QUIET_TO_RECORD_MILLIS = 1_500;
 const CATCH_UP_MILLIS = 20_000;
 
 /** Tells whether the run was started with `--update-snapshots`. */
-export const isUpdating = (): boolean => ['all', 'changed'].includes(base.info().config.updateSnapshots);
+export const isUpdating = (): boolean =>
+  ['all', 'changed'].includes(base.info().config.updateSnapshots);
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -47,11 +48,21 @@ function recordedText(name: string, part: string): string {
 }
 
 /** Reads the page until it matches the baselines or, when recording, until it stops changing. */
-async function settledTexts(page: Page, name: string, selectors: Texts, isLoose: boolean): Promise<Texts> {
+async function settledTexts(
+  page: Page,
+  name: string,
+  selectors: Texts,
+  isLoose: boolean,
+): Promise<Texts> {
   const start = performance.now();
   let last = { json: '', since: start };
   for (;;) {
-    if (isLoose) await setStyles(page, 0, pinningStyles(recordedText(name, 'page'), await containerSizes(page)));
+    if (isLoose)
+      await setStyles(
+        page,
+        0,
+        pinningStyles(recordedText(name, 'page'), await containerSizes(page)),
+      );
     const texts = await page.evaluate(outlines, selectors);
     texts['page'] = `${await containerSizes(page)}\n${texts['page']}`;
     const [json, now] = [JSON.stringify(texts), performance.now()];
@@ -64,11 +75,21 @@ async function settledTexts(page: Page, name: string, selectors: Texts, isLoose:
   }
 }
 
-async function expectPixels(page: Page, selector: string, path: string[], isLoose: boolean): Promise<void> {
+async function expectPixels(
+  page: Page,
+  selector: string,
+  path: string[],
+  isLoose: boolean,
+): Promise<void> {
   const { box, viewport } = await page.locator(selector).evaluate((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     return {
-      box: { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) },
+      box: {
+        x: Math.round(x),
+        y: Math.round(y),
+        width: Math.round(width),
+        height: Math.round(height),
+      },
       viewport: { width: innerWidth, height: innerHeight },
     };
   });
@@ -83,8 +104,15 @@ async function expectPixels(page: Page, selector: string, path: string[], isLoos
   const png = readFileSync(file);
   const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
   const sizeError = Math.max(Math.abs(box.width - width), Math.abs(box.height - height));
-  expect.soft(sizeError, `${path.join('/')} is ${width}×${height}, got ${box.width}×${box.height}`).toBeLessThanOrEqual(SIZE_SLACK);
-  const clip = { x: Math.min(box.x, viewport.width - width), y: Math.min(box.y, viewport.height - height), width, height };
+  expect
+    .soft(sizeError, `${path.join('/')} is ${width}×${height}, got ${box.width}×${box.height}`)
+    .toBeLessThanOrEqual(SIZE_SLACK);
+  const clip = {
+    x: Math.min(box.x, viewport.width - width),
+    y: Math.min(box.y, viewport.height - height),
+    width,
+    height,
+  };
   return expect.soft(page).toHaveScreenshot(path, { ...LOOSE, clip });
 }
 
@@ -100,13 +128,24 @@ export const test: ReturnType<typeof base.extend<Fixtures>> = base.extend<Fixtur
   forceLoose: [process.env['VISUAL_LOOSE'] === '1', { option: true }],
   comparison: async ({ browser, launchOptions, forceLoose }, use) => {
     const platform = currentPlatform(launchOptions.executablePath, browser.version());
-    await use(isUpdating() && !forceLoose ? adoptPlatform(BASELINES, platform) : chooseComparison(BASELINES, platform, forceLoose));
+    await use(
+      isUpdating() && !forceLoose
+        ? adoptPlatform(BASELINES, platform)
+        : chooseComparison(BASELINES, platform, forceLoose),
+    );
   },
-  expectVisuals: async ({ playground: { page }, comparison: { folder, notice } }, use, { annotations }) => {
+  expectVisuals: async (
+    { playground: { page }, comparison: { folder, notice } },
+    use,
+    { annotations },
+  ) => {
     const isLoose = notice !== undefined;
     if (isLoose) annotations.push({ type: 'notice', description: notice });
     await use(async (name, components) => {
-      const selectors = { page: '.page', ...Object.fromEntries(components.map((each) => [each, COMPONENTS[each]])) };
+      const selectors = {
+        page: '.page',
+        ...Object.fromEntries(components.map((each) => [each, COMPONENTS[each]])),
+      };
       await page.mouse.move(0, 0);
       // Soft assertions let a failure report every text and screenshot that differs.
       for (const [part, text] of Object.entries(await settledTexts(page, name, selectors, isLoose)))

@@ -14,8 +14,13 @@ async function step(playground: Playground, size?: StepSize): Promise<void> {
   const { page } = playground;
   if (size !== undefined) await page.getByLabel('Step size').selectOption(size);
   const before = await playground.seconds();
-  await page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Step', exact: true }).click();
-  await expect.poll(async () => playground.seconds(), { intervals: [10, 20, 50] }).toBeGreaterThan(before);
+  await page
+    .getByRole('region', { name: 'Time' })
+    .getByRole('button', { name: 'Step', exact: true })
+    .click();
+  await expect
+    .poll(async () => playground.seconds(), { intervals: [10, 20, 50] })
+    .toBeGreaterThan(before);
 }
 
 async function stepUntil(playground: Playground, size: StepSize, headline: RegExp): Promise<void> {
@@ -52,7 +57,11 @@ test('draws the first leader', async ({ playground, expectVisuals }) => {
   await expectVisuals('first-leader', ['cluster']);
 });
 
-test('draws a write in flight and its uncommitted entry', async ({ playground, page, expectVisuals }) => {
+test('draws a write in flight and its uncommitted entry', async ({
+  playground,
+  page,
+  expectVisuals,
+}) => {
   await electFirstLeader(playground);
   await stepUntil(playground, 'message', /Committed up to 8/);
   await playground.request('put', 'foo', { value: 'bar', through: 'etcd-1' });
@@ -62,7 +71,11 @@ test('draws a write in flight and its uncommitted entry', async ({ playground, p
   await expectVisuals('write-in-flight', ['cluster', 'log', 'request']);
 });
 
-test('draws a killed leader and its successor in the dark theme', async ({ playground, page, expectVisuals }) => {
+test('draws a killed leader and its successor in the dark theme', async ({
+  playground,
+  page,
+  expectVisuals,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   const leader = await electFirstLeader(playground);
   await playground.toMember(leader, 'Kill');
@@ -81,7 +94,9 @@ test('draws a network partition on a phone', async ({ playground, page, expectVi
   await page.getByRole('button', { name: 'Cut the network' }).click();
   await playground.member(leader).click();
   await page.getByRole('button', { name: 'Cut here' }).click();
-  await expect(page.getByRole('toolbar', { name: 'Stage' }).getByRole('button', { name: 'Heal' })).toBeVisible();
+  await expect(
+    page.getByRole('toolbar', { name: 'Stage' }).getByRole('button', { name: 'Heal' }),
+  ).toBeVisible();
   await electSuccessor(playground);
   await expectVisuals('partition-phone', ['cluster', 'timeline']);
 });
@@ -104,7 +119,11 @@ test.describe('in a tall window', () => {
     await expectVisuals('member', ['member']);
   });
 
-  test('draws the keys, and the output of a read in the terminal', async ({ playground, page, expectVisuals }) => {
+  test('draws the keys, and the output of a read in the terminal', async ({
+    playground,
+    page,
+    expectVisuals,
+  }) => {
     await openState(page, CALM, { panels: 'data.terminal' });
     await playground.type('etcdctl get a c');
     await expect(page.locator('.cluster-view-drawing')).toContainText('get a');

@@ -7,15 +7,31 @@ import { containerSizes, pinningStyles, setStyles } from './containers.ts';
 import { isUpdating, test } from './fixtures.ts';
 import { adoptPlatform, chooseComparison, type Platform } from './platform.ts';
 
-const LINUX: Platform = { os: 'linux-debian-12', arch: 'x64', browser: 'chromium-headless-shell', browserMajor: 140 };
+const LINUX: Platform = {
+  os: 'linux-debian-12',
+  arch: 'x64',
+  browser: 'chromium-headless-shell',
+  browserMajor: 140,
+};
 
 test('compares strictly only if every part of the platform matches', () => {
   const root = test.info().outputPath();
   const { folder } = adoptPlatform(root, LINUX);
   expect(chooseComparison(root, LINUX, false)).toEqual({ folder, notice: undefined });
-  expect(chooseComparison(root, LINUX, true)).toEqual({ folder, notice: expect.stringContaining('VISUAL_LOOSE') });
-  for (const change of [{ os: 'darwin' }, { arch: 'arm64' }, { browser: 'msedge' }, { browserMajor: 141 }])
-    expect(chooseComparison(root, { ...LINUX, ...change }, false)).toEqual({ folder, notice: expect.stringContaining(folder) });
+  expect(chooseComparison(root, LINUX, true)).toEqual({
+    folder,
+    notice: expect.stringContaining('VISUAL_LOOSE'),
+  });
+  for (const change of [
+    { os: 'darwin' },
+    { arch: 'arm64' },
+    { browser: 'msedge' },
+    { browserMajor: 141 },
+  ])
+    expect(chooseComparison(root, { ...LINUX, ...change }, false)).toEqual({
+      folder,
+      notice: expect.stringContaining(folder),
+    });
 });
 
 test('an update deletes the screenshots of other platforms, and keeps its own', () => {
@@ -34,14 +50,19 @@ test('an update deletes the screenshots of other platforms, and keeps its own', 
 });
 
 test('pins a container to its recorded size only if it is close to that size', () => {
-  expect(pinningStyles('.history width: 300\n', '.history width: 285\n')).toContain('max-width: 300px');
+  expect(pinningStyles('.history width: 300\n', '.history width: 285\n')).toContain(
+    'max-width: 300px',
+  );
   expect(pinningStyles('.history width: 300\n', '.history width: 200\n')).toBe('');
 });
 
 test.describe('with loose comparison', () => {
   test.use({ ...FULL_MOTION, forceLoose: true });
 
-  test('passes with other fonts and slightly different sizes, and adds a notice', async ({ page, expectVisuals }) => {
+  test('passes with other fonts and slightly different sizes, and adds a notice', async ({
+    page,
+    expectVisuals,
+  }) => {
     test.skip(isUpdating(), 'Another test is recording the baselines that this one reads.');
     await openState(page, CALM, { stage: 'ring', panels: 'why.log' });
     await expect(page.locator('.log-card')).toBeVisible();
@@ -57,6 +78,8 @@ test.describe('with loose comparison', () => {
     expect(await containerSizes(page)).not.toBe(before);
     await expectVisuals('calm-wide', ['cluster', 'log', 'timeline', 'why']);
     // This notice is about the test, not about the machine, so keep it from the test runner.
-    expect(test.info().annotations.splice(0)).toEqual([{ type: 'notice', description: expect.stringContaining('loosely') }]);
+    expect(test.info().annotations.splice(0)).toEqual([
+      { type: 'notice', description: expect.stringContaining('loosely') },
+    ]);
   });
 });

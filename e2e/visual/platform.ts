@@ -21,7 +21,9 @@ export interface Comparison {
 function operatingSystem(): string {
   if (process.platform !== 'linux' || !existsSync('/etc/os-release')) return process.platform;
   const release = readFileSync('/etc/os-release', 'utf8');
-  const values = ['ID', 'VERSION_ID'].flatMap((key) => new RegExp(`^${key}="?([\\w.-]+)`, 'm').exec(release)?.[1] ?? []);
+  const values = ['ID', 'VERSION_ID'].flatMap(
+    (key) => new RegExp(`^${key}="?([\\w.-]+)`, 'm').exec(release)?.[1] ?? [],
+  );
   return ['linux', ...values].join('-');
 }
 
@@ -30,20 +32,29 @@ export function currentPlatform(executable: string | undefined, version: string)
   return {
     os: operatingSystem(),
     arch: process.arch,
-    browser: executable === undefined ? 'playwright' : basename(executable, '.exe').toLowerCase().replaceAll(' ', '-'),
+    browser:
+      executable === undefined
+        ? 'playwright'
+        : basename(executable, '.exe').toLowerCase().replaceAll(' ', '-'),
     browserMajor: Number.parseInt(version, 10),
   };
 }
 
-const nameOf = ({ os, arch, browser, browserMajor }: Platform): string => `${os}-${arch}-${browser}-${browserMajor}`;
+const nameOf = ({ os, arch, browser, browserMajor }: Platform): string =>
+  `${os}-${arch}-${browser}-${browserMajor}`;
 
 /** Chooses how to compare screenshots with the baselines in `root`. */
 export function chooseComparison(root: string, current: Platform, forceLoose: boolean): Comparison {
   const recorded = JSON.parse(readFileSync(join(root, 'platform.json'), 'utf8')) as Platform; // written by adoptPlatform
   const folder = nameOf(recorded);
   if (folder === nameOf(current) && !forceLoose) return { folder, notice: undefined };
-  const reason = forceLoose ? 'VISUAL_LOOSE is set' : `the baselines are from ${folder} and this is ${nameOf(current)}`;
-  return { folder, notice: `Visual tests compared text exactly but pixels only loosely, because ${reason}.` };
+  const reason = forceLoose
+    ? 'VISUAL_LOOSE is set'
+    : `the baselines are from ${folder} and this is ${nameOf(current)}`;
+  return {
+    folder,
+    notice: `Visual tests compared text exactly but pixels only loosely, because ${reason}.`,
+  };
 }
 
 /**

@@ -7,7 +7,11 @@ test.use(FULL_MOTION);
 
 for (const look of LOOKS) {
   test.describe(look.suffix, () => {
-    test.use({ viewport: { width: look.width, height: look.height }, locale: look.locale, colorScheme: look.dark ? 'dark' : 'light' });
+    test.use({
+      viewport: { width: look.width, height: look.height },
+      locale: look.locale,
+      colorScheme: look.dark ? 'dark' : 'light',
+    });
     for (const state of STATES) {
       test(`draws the ${state.name} state`, async ({ page, expectVisuals }) => {
         await openState(page, state, look.view);

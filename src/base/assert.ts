@@ -27,6 +27,7 @@ export function unreachable(value: never, what: string): never {
 
 /** Returns `value`, or fails naming what was expected to be there. */
 export function assertDefined<T>(value: T | undefined, what: string | (() => string)): T {
-  if (value === undefined) throw new AssertionError(typeof what === 'string' ? `missing ${what}` : `missing ${what()}`);
+  if (value === undefined)
+    throw new AssertionError(typeof what === 'string' ? `missing ${what}` : `missing ${what()}`);
   return value;
 }

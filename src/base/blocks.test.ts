@@ -53,7 +53,15 @@ describe('blocks of a growing list', () => {
     expect(own.read(thinned[0] ?? new Uint8Array())).toHaveLength(3);
     expect(thinned[1]).toBe(before[1]);
     const replaced: Bytes[] = [];
-    own.write([...list.slice(0, 2), { number: 2, text: 'other' }, { number: 3, text: 'end' }, ...items(4, 9)], replaced);
+    own.write(
+      [
+        ...list.slice(0, 2),
+        { number: 2, text: 'other' },
+        { number: 3, text: 'end' },
+        ...items(4, 9),
+      ],
+      replaced,
+    );
     expect(own.read(replaced[0] ?? new Uint8Array())[2]).toEqual({ number: 2, text: 'other' });
   });
   test('are cut by numbers alone, however many items have one, and however many numbers have none', () => {
@@ -70,7 +78,9 @@ describe('blocks of a growing list', () => {
       const held = own.write(list, blocks);
       const last = Math.floor((list.at(-1)?.number ?? 0) / 4);
       expect(held).toBe(list.filter(({ number }) => Math.floor(number / 4) < last).length);
-      const places = blocks.map((block) => [...new Set(own.read(block).map(({ number }) => Math.floor(number / 4)))]);
+      const places = blocks.map((block) => [
+        ...new Set(own.read(block).map(({ number }) => Math.floor(number / 4))),
+      ]);
       expect(places.every((place) => place.length === 1)).toBe(true);
       expect(new Set(places.flat()).size).toBe(blocks.length);
       expect(blocks.flatMap((block) => own.read(block))).toEqual(list.slice(0, held));

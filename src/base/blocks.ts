@@ -46,7 +46,12 @@ export class BlockCodec<T extends object> {
    * @param numberOf an item's place in the whole list, rising: it decides which block the item is in, whatever was cut
    * off before it
    */
-  constructor(size: number, numberOf: (item: T) => number, write: (w: Writer, item: T) => void, read: (r: Reader) => T) {
+  constructor(
+    size: number,
+    numberOf: (item: T) => number,
+    write: (w: Writer, item: T) => void,
+    read: (r: Reader) => T,
+  ) {
     this.#size = size;
     this.#numberOf = numberOf;
     this.#write = write;
@@ -114,7 +119,8 @@ export class BlockCodec<T extends object> {
     if (!r.done) throw new DecodeError(`${block.length - r.offset} bytes after a block`);
     this.#decoded.set(block, items);
     const [first] = items;
-    if (first !== undefined) this.#encoded.set(first, { last: items.at(-1), count: items.length, bytes: block });
+    if (first !== undefined)
+      this.#encoded.set(first, { last: items.at(-1), count: items.length, bytes: block });
     return items;
   }
 }

@@ -16,7 +16,8 @@ export function compareBytes(a: Bytes, b: Bytes): number {
   return a.length - b.length;
 }
 
-export const equalBytes = (a: Bytes, b: Bytes): boolean => a.length === b.length && compareBytes(a, b) === 0;
+export const equalBytes = (a: Bytes, b: Bytes): boolean =>
+  a.length === b.length && compareBytes(a, b) === 0;
 
 /** V8 keeps arrays up to this size in the JavaScript heap. A view of one moves it out, which costs more than a copy. */
 const IN_HEAP_BYTES_MAX = 64;
@@ -54,7 +55,8 @@ export const fromUtf8 = (bytes: Bytes): string => decoded(bytes, false);
 
 /** The same of the bytes in [from, to). ASCII, which nearly all is, needs no view of them. */
 export function fromUtf8Between(bytes: Bytes, from: number, to: number): string {
-  for (let i = from; i < to; i++) if ((bytes[i] ?? 0) >= 0x80) return fromUtf8(bytes.subarray(from, to));
+  for (let i = from; i < to; i++)
+    if ((bytes[i] ?? 0) >= 0x80) return fromUtf8(bytes.subarray(from, to));
   return fromLatin1(bytes, from, to);
 }
 
@@ -148,7 +150,8 @@ const TEXT_UNITS = 8192;
 function decodedLong(bytes: Bytes, keeps: boolean): string {
   const units = new Uint16Array(TEXT_UNITS);
   // Reflect does not say what a function gives.
-  const text = (): string => Reflect.apply(String.fromCharCode, undefined, units.subarray(0, size)) as string;
+  const text = (): string =>
+    Reflect.apply(String.fromCharCode, undefined, units.subarray(0, size)) as string;
   let s = '';
   let size = 0;
   for (let i = 0; i < bytes.length;) {
@@ -173,7 +176,8 @@ const sizeOf = (c: number): number => (c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x1000
 /** The character whose bytes begin at `i`, the first of them no ASCII; -1 where they are malformed. */
 function codePointAt(bytes: Bytes, i: number): number {
   const b = bytes[i] ?? 0;
-  const extra = b >= 0xc2 && b < 0xe0 ? 1 : b >= 0xe0 && b < 0xf0 ? 2 : b >= 0xf0 && b < 0xf5 ? 3 : -1;
+  const extra =
+    b >= 0xc2 && b < 0xe0 ? 1 : b >= 0xe0 && b < 0xf0 ? 2 : b >= 0xf0 && b < 0xf5 ? 3 : -1;
   if (extra < 0 || i + extra >= bytes.length) return -1;
   let c = extra === 1 ? b & 31 : extra === 2 ? b & 15 : b & 7;
   for (let k = 1; k <= extra; k++) {
@@ -181,6 +185,8 @@ function codePointAt(bytes: Bytes, i: number): number {
     if ((n & 0xc0) !== 0x80) return -1;
     c = (c << 6) | (n & 63);
   }
-  const isWrong = (extra === 2 && (c < 0x800 || (c >= 0xd800 && c <= 0xdfff))) || (extra === 3 && (c < 0x10000 || c > 0x10ffff));
+  const isWrong =
+    (extra === 2 && (c < 0x800 || (c >= 0xd800 && c <= 0xdfff))) ||
+    (extra === 3 && (c < 0x10000 || c > 0x10ffff));
   return isWrong ? -1 : c;
 }

@@ -4,12 +4,17 @@ import { DecodeError, encodeWith, Reader, Writer } from '#base/codec.ts';
 
 const bytesOf = (length: number): Uint8Array => Uint8Array.from({ length }, (_, i) => i * 7);
 
-test.each([0, 1, 127, 128, 16_383, 16_384])('%i bytes that are written in place get the length that others get', (length) => {
-  const w = new Writer(1).u8(9);
-  const start = w.beginBytes();
-  w.raw(bytesOf(length)).endBytes(start);
-  expect(w.u8(5).finish().join()).toBe(new Writer().u8(9).bytes(bytesOf(length)).u8(5).finish().join());
-});
+test.each([0, 1, 127, 128, 16_383, 16_384])(
+  '%i bytes that are written in place get the length that others get',
+  (length) => {
+    const w = new Writer(1).u8(9);
+    const start = w.beginBytes();
+    w.raw(bytesOf(length)).endBytes(start);
+    expect(w.u8(5).finish().join()).toBe(
+      new Writer().u8(9).bytes(bytesOf(length)).u8(5).finish().join(),
+    );
+  },
+);
 
 test('a varint of 64 bits is whole at the end of a buffer too', () => {
   expect(new Writer(8).varint(2 ** 63).finish()).toEqual(new Writer().varint(2 ** 63).finish());
@@ -17,7 +22,9 @@ test('a varint of 64 bits is whole at the end of a buffer too', () => {
 
 test('an encoding within an encoding leaves the outer one alone', () => {
   const inner = (n: number): Uint8Array => encodeWith((w) => w.u8(n), undefined);
-  expect([...inner(1), ...encodeWith((w, n) => w.u8(2).raw(inner(n)).u8(4), 3)]).toEqual([1, 2, 3, 4]);
+  expect([...inner(1), ...encodeWith((w, n) => w.u8(2).raw(inner(n)).u8(4), 3)]).toEqual([
+    1, 2, 3, 4,
+  ]);
 });
 
 test('a copy does not change with its source, and does not reach beyond it', () => {

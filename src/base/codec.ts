@@ -16,9 +16,14 @@ export class DecodeError extends Error {
  * value that it had for runs of before.
  * @throws DecodeError if the number is none from `oldest` to `newest`
  */
-export function readForm(r: Reader, what: string, { oldest, newest }: { readonly oldest: number; readonly newest: number }): number {
+export function readForm(
+  r: Reader,
+  what: string,
+  { oldest, newest }: { readonly oldest: number; readonly newest: number },
+): number {
   const form = r.u8();
-  if (form < oldest || form > newest) throw new DecodeError(`${what}: form ${form}, this engine reads ${oldest} to ${newest}`);
+  if (form < oldest || form > newest)
+    throw new DecodeError(`${what}: form ${form}, this engine reads ${oldest} to ${newest}`);
   return form;
 }
 
@@ -188,7 +193,10 @@ let idle: Writer | undefined;
 const IDLE_BYTES_MAX = 256 * 1024;
 
 /** Encodes one value with its writer. */
-export function encodeWith<T>(write: (w: Writer, value: T) => void, value: T): Uint8Array<ArrayBuffer> {
+export function encodeWith<T>(
+  write: (w: Writer, value: T) => void,
+  value: T,
+): Uint8Array<ArrayBuffer> {
   const w = idle ?? new Writer();
   idle = undefined; // `write` may come back here
   w.reset();
@@ -265,7 +273,8 @@ export class Reader {
       this.#at++;
       value += (b & 0x7f) * scale;
       if (b < 0x80) {
-        if (value > Number.MAX_SAFE_INTEGER) throw new DecodeError(`varint beyond 2^53 at offset ${this.#at}`);
+        if (value > Number.MAX_SAFE_INTEGER)
+          throw new DecodeError(`varint beyond 2^53 at offset ${this.#at}`);
         return value;
       }
       scale *= 0x80;

@@ -35,7 +35,11 @@ export function crc32c(bytes: Bytes, previous = 0, length = bytes.length): numbe
   const whole = length - (length % SLICES);
   let i = 0;
   for (; i < whole; i += SLICES) {
-    c ^= (bytes[i] ?? 0) | ((bytes[i + 1] ?? 0) << 8) | ((bytes[i + 2] ?? 0) << 16) | ((bytes[i + 3] ?? 0) << 24);
+    c ^=
+      (bytes[i] ?? 0) |
+      ((bytes[i + 1] ?? 0) << 8) |
+      ((bytes[i + 2] ?? 0) << 16) |
+      ((bytes[i + 3] ?? 0) << 24);
     c =
       (TABLES[1792 + (c & 0xff)] ?? 0) ^
       (TABLES[1536 + ((c >>> 8) & 0xff)] ?? 0) ^

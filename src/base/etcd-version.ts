@@ -21,7 +21,8 @@ const RELEASES: Readonly<Record<EtcdVersion, Release>> = {
 export const DEFAULT_PROFILE: EtcdVersion = '3.5';
 
 /** A name from outside; undefined if there is no such profile. */
-export const profileOf = (name: unknown): EtcdVersion | undefined => PROFILES.find((profile) => profile === name);
+export const profileOf = (name: unknown): EtcdVersion | undefined =>
+  PROFILES.find((profile) => profile === name);
 
 /** The release that a version belongs to, such as `3.6`, `v3.6.14` or `3.6.2`; patches are not told apart. */
 export function profileOfVersion(version: string): EtcdVersion | undefined {
@@ -30,7 +31,8 @@ export function profileOfVersion(version: string): EtcdVersion | undefined {
 }
 
 /** @param profile a name that was checked before; any other is the default */
-export const releaseOf = (profile: string): Release => RELEASES[profileOf(profile) ?? DEFAULT_PROFILE];
+export const releaseOf = (profile: string): Release =>
+  RELEASES[profileOf(profile) ?? DEFAULT_PROFILE];
 
 /** Whether a release is another one or newer. @param profile as for {@link releaseOf} */
 export const isFrom = (profile: string, first: EtcdVersion): boolean =>

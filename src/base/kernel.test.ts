@@ -26,7 +26,10 @@ describe('base64', () => {
     ['YQ==YQ==', 4],
     ['YWJ\u00e9', 3],
   ])('refuses %s as Go does', (text, at) => {
-    expect(fromBase64(text)).toEqual({ type: 'error', message: `illegal base64 data at input byte ${at}` });
+    expect(fromBase64(text)).toEqual({
+      type: 'error',
+      message: `illegal base64 data at input byte ${at}`,
+    });
   });
 });
 
@@ -35,7 +38,9 @@ describe('bytes', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (s) => {
         expect([...utf8(s)]).toEqual([...new TextEncoder().encode(s)]);
-        expect(fromUtf8(utf8(s))).toBe(new TextDecoder('utf-8', { ignoreBOM: true }).decode(utf8(s)));
+        expect(fromUtf8(utf8(s))).toBe(
+          new TextDecoder('utf-8', { ignoreBOM: true }).decode(utf8(s)),
+        );
       }),
     );
   });
@@ -48,10 +53,15 @@ describe('bytes', () => {
 describe('codec', () => {
   test('varints and 64-bit values come back', () => {
     fc.assert(
-      fc.property(fc.maxSafeNat(), fc.bigInt(0n, 2n ** 64n - 1n), fc.uint8Array(), (n, b, bytes) => {
-        const r = new Reader(new Writer(1).varint(n).u64(b).bytes(bytes).finish());
-        expect([r.varint(), r.u64(), [...r.bytes()], r.done]).toEqual([n, b, [...bytes], true]);
-      }),
+      fc.property(
+        fc.maxSafeNat(),
+        fc.bigInt(0n, 2n ** 64n - 1n),
+        fc.uint8Array(),
+        (n, b, bytes) => {
+          const r = new Reader(new Writer(1).varint(n).u64(b).bytes(bytes).finish());
+          expect([r.varint(), r.u64(), [...r.bytes()], r.done]).toEqual([n, b, [...bytes], true]);
+        },
+      ),
     );
   });
   test('plain data comes back and a truncated encoding is refused', () => {
@@ -65,7 +75,8 @@ describe('codec', () => {
     };
     const bytes = encodePlain(value);
     expect(decodePlain(bytes)).toEqual(value);
-    for (let i = 0; i < bytes.length; i++) expect(() => decodePlain(bytes.subarray(0, i))).toThrow();
+    for (let i = 0; i < bytes.length; i++)
+      expect(() => decodePlain(bytes.subarray(0, i))).toThrow();
   });
 });
 

@@ -108,4 +108,9 @@ export type OwnReason =
   | 'cannot-lead';
 
 /** Guarantees that a wrong decision can break, by their names in docs/checkers.md. */
-export type Guarantee = 'election-safety' | 'log-matching' | 'leader-completeness' | 'state-machine-safety' | 'linearizability';
+export type Guarantee =
+  | 'election-safety'
+  | 'log-matching'
+  | 'leader-completeness'
+  | 'state-machine-safety'
+  | 'linearizability';

@@ -72,6 +72,8 @@ export function restorePrng(state: readonly [number, number, number, number]): P
  * @param stream the name of the use, e.g. `election/etcd-1` or `network`
  */
 export function createPrng(seed: number, stream: string): Prng {
-  const mix = splitmix32((seed ^ hashName(stream) ^ Math.imul(Math.floor(seed / 2 ** 32), 0x9e3779b9)) >>> 0);
+  const mix = splitmix32(
+    (seed ^ hashName(stream) ^ Math.imul(Math.floor(seed / 2 ** 32), 0x9e3779b9)) >>> 0,
+  );
   return restorePrng([mix.next().value, mix.next().value, mix.next().value, mix.next().value]);
 }

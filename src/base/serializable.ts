@@ -29,11 +29,19 @@ export const asPlain = (value: object): Serializable => value as unknown as Seri
  * `{ ...base, ...more }` for what is made or read all the time. V8 11 gives the results of a literal that begins with
  * a spread ever new shapes, which are slow to make and slow all who read them.
  */
-export const extended = <Base extends object, More extends object>(base: Base, more: More): Base & More => Object.assign({}, base, more);
+export const extended = <Base extends object, More extends object>(
+  base: Base,
+  more: More,
+): Base & More => Object.assign({}, base, more);
 
 /** Whether plain data is an object with keys. */
-export const isPlainRecord = (value: Serializable): value is Readonly<Record<string, Serializable>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
+export const isPlainRecord = (
+  value: Serializable,
+): value is Readonly<Record<string, Serializable>> =>
+  typeof value === 'object' &&
+  value !== null &&
+  !Array.isArray(value) &&
+  !(value instanceof Uint8Array);
 
 const TAG = {
   null: 0,
@@ -72,7 +80,8 @@ function write(w: Writer, value: Serializable, depth = 0): void {
   else if (value === undefined) w.u8(TAG.undefined);
   else if (typeof value === 'boolean') w.u8(value ? TAG.true : TAG.false);
   else if (typeof value === 'number') {
-    if (Number.isSafeInteger(value) && value >= 0 && !Object.is(value, -0)) w.u8(TAG.uint).varint(value);
+    if (Number.isSafeInteger(value) && value >= 0 && !Object.is(value, -0))
+      w.u8(TAG.uint).varint(value);
     else w.u8(TAG.float).f64(value);
   } else if (typeof value === 'bigint') {
     if (value >= 0n) writeBigint(w, TAG.bigint, value);
@@ -81,7 +90,8 @@ function write(w: Writer, value: Serializable, depth = 0): void {
   else if (value instanceof Uint8Array) w.u8(TAG.bytes).bytes(value);
   else if (Array.isArray(value)) {
     w.u8(TAG.array).varint(value.length);
-    for (const item of value as readonly Serializable[]) /* isArray forgets the items' type */ write(w, item, depth + 1);
+    for (const item of value as readonly Serializable[])
+      /* isArray forgets the items' type */ write(w, item, depth + 1);
   } else {
     const record = value as { readonly [key: string]: Serializable }; // all that is left of Plain
     const keys = Object.keys(record);
@@ -157,4 +167,5 @@ export const isRecord = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The names of what may be an object; of anything else none. */
-export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isRecord(value) ? value : {});
+export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
+  isRecord(value) ? value : {};

@@ -5,7 +5,11 @@ import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8 } from '#base/byt
 it('text is encoded as TextEncoder does, lone surrogates too, and comes back', () => {
   fc.assert(
     fc.property(
-      fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: 'grapheme' }), fc.stringMatching(/^[\ud800-\udfffa-z\u00e9]*$/)),
+      fc.oneof(
+        fc.string({ unit: 'binary' }),
+        fc.string({ unit: 'grapheme' }),
+        fc.stringMatching(/^[\ud800-\udfffa-z\u00e9]*$/),
+      ),
       (text) => {
         const bytes = utf8(text);
         expect(bytes).toEqual(new TextEncoder().encode(text));
@@ -26,12 +30,19 @@ it('a text longer than what is decoded at once comes back, also where a characte
 
 it('any bytes come back from their text, also from pieces of it, and text is what it always was', () => {
   fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 40 }), fc.string({ unit: 'grapheme' }), fc.nat(60), (strange, text, cut) => {
-      const bytes = concatBytes([strange, utf8(text), strange]);
-      expect(bytesOfText(textOfBytes(bytes))).toEqual(bytes);
-      expect(bytesOfText(textOfBytes(bytes.subarray(0, cut)) + textOfBytes(bytes.subarray(cut)))).toEqual(bytes);
-      expect(textOfBytes(utf8(text))).toBe(text);
-    }),
+    fc.property(
+      fc.uint8Array({ maxLength: 40 }),
+      fc.string({ unit: 'grapheme' }),
+      fc.nat(60),
+      (strange, text, cut) => {
+        const bytes = concatBytes([strange, utf8(text), strange]);
+        expect(bytesOfText(textOfBytes(bytes))).toEqual(bytes);
+        expect(
+          bytesOfText(textOfBytes(bytes.subarray(0, cut)) + textOfBytes(bytes.subarray(cut))),
+        ).toEqual(bytes);
+        expect(textOfBytes(utf8(text))).toBe(text);
+      },
+    ),
   );
   const long = new Uint8Array(20_000).map((_, i) => (i * 37) & 255);
   expect(bytesOfText(textOfBytes(long))).toEqual(long);

@@ -52,7 +52,9 @@ export interface BranchComparison {
   readonly a: number;
   readonly b: number;
   /** The first event at which the traces differ; one of them may have none. Undefined: up to `at` they are equal. */
-  readonly divergence: { readonly a: TraceLine | undefined; readonly b: TraceLine | undefined } | undefined;
+  readonly divergence:
+    | { readonly a: TraceLine | undefined; readonly b: TraceLine | undefined }
+    | undefined;
   /** Virtual µs at which the members are compared: the end of the branch that ends first. */
   readonly at: number;
   /** Members of which anything differs, or all that were compared. */

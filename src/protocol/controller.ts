@@ -15,7 +15,13 @@ import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
 import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
 import type { LessonSummary, LessonSheet, LessonView, OpenLessonAnswer } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import type { OpenFileAnswer, OpenRunAnswer, SharedRun, OpenFileError, ViewOptions } from '#protocol/shared-run.ts';
+import type {
+  OpenFileAnswer,
+  OpenRunAnswer,
+  SharedRun,
+  OpenFileError,
+  ViewOptions,
+} from '#protocol/shared-run.ts';
 
 /** Options of a new run; undefined keeps the default. Times in µs. */
 export interface NewRunOptions {
@@ -28,7 +34,12 @@ export interface NewRunOptions {
 
 /** Output of a terminal's or form's command. */
 export type TerminalEvent =
-  | { readonly type: 'output'; readonly terminal: string; readonly stderr: boolean; readonly text: string }
+  | {
+      readonly type: 'output';
+      readonly terminal: string;
+      readonly stderr: boolean;
+      readonly text: string;
+    }
   /** The foreground command ended: a prompt may be shown. */
   | { readonly type: 'exit'; readonly terminal: string; readonly code: number }
   /** The line is not whole: what is typed next goes on with it. */
@@ -55,12 +66,22 @@ export type Notice =
    * The link or file was made by another version of the engine: its commands are played, and may come out differently.
    * `isWhole`: the file has the state that the run was in, and the present version goes on with that.
    */
-  | { readonly type: 'other-engine'; readonly made: string; readonly present: string; readonly isWhole?: true }
+  | {
+      readonly type: 'other-engine';
+      readonly made: string;
+      readonly present: string;
+      readonly isWhole?: true;
+    }
   /**
    * A run that was given away was replayed up to where it was then (`at`): its trace is the same, or another. Told of a
    * run of another engine, and whenever it is another.
    */
-  | { readonly type: 'trace-compared'; readonly same: boolean; readonly at: number; readonly made: string }
+  | {
+      readonly type: 'trace-compared';
+      readonly same: boolean;
+      readonly at: number;
+      readonly made: string;
+    }
   /**
    * What happened before `since` (virtual µs) fell away, so that memory stays bounded: nothing earlier can be gone to.
    */
@@ -74,7 +95,12 @@ export type Notice =
    * Something was done in the past: `left` is kept. `pending`: commands of it that had not played yet. `at`: where
    * (virtual µs).
    */
-  | { readonly type: 'branched'; readonly left: number; readonly pending: number; readonly at: number }
+  | {
+      readonly type: 'branched';
+      readonly left: number;
+      readonly pending: number;
+      readonly at: number;
+    }
   /** The last command was taken back: `line` says what it was, `left` is the branch that still has it. */
   | { readonly type: 'undone'; readonly left: number; readonly line: string }
   /**
@@ -85,7 +111,12 @@ export type Notice =
   /** Programs outside of the page ask, and time stands still, or the past is looked at. */
   | { readonly type: 'clients-wait' }
   /** A failed check stopped one member, or, without `member`, the engine itself. `report` carries the run. */
-  | { readonly type: 'engine-failed'; readonly member: string | undefined; readonly detail: string; readonly report: string };
+  | {
+      readonly type: 'engine-failed';
+      readonly member: string | undefined;
+      readonly detail: string;
+      readonly report: string;
+    };
 
 /** Pushed at most once per animation frame. */
 export interface Update {
@@ -228,7 +259,12 @@ export interface RunControls {
    * @param name for messages @param terminal where a scenario prints
    * @param toEnd its end can be looked at before time has come there
    */
-  openFile(name: string, file: Uint8Array, terminal: string, toEnd?: boolean): Promise<OpenFileAnswer>;
+  openFile(
+    name: string,
+    file: Uint8Array,
+    terminal: string,
+    toEnd?: boolean,
+  ): Promise<OpenFileAnswer>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them
@@ -277,7 +313,9 @@ export interface BreakpointControls {
 /** A lesson over the run. Each call is answered when it was taken in; what comes of it is told by updates. */
 export interface LessonControls {
   /** Titles of lessons, from their texts. Texts that are none are left out. */
-  lessonHeads(files: readonly (readonly [name: string, text: string])[]): Promise<readonly LessonSummary[]>;
+  lessonHeads(
+    files: readonly (readonly [name: string, text: string])[],
+  ): Promise<readonly LessonSummary[]>;
   /** A lesson as it is printed for who teaches it; undefined if it cannot be played. */
   lessonSheet(name: string, text: string): Promise<LessonSheet | undefined>;
   /**

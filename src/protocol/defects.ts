@@ -32,6 +32,7 @@ export const DEFECT_IDS = [
 ] as const;
 
 /** Within content/known-issues. */
-export const defectFile = (id: string): string => `${MENDED.includes(id) ? 'mended/' : ''}${id}.play`;
+export const defectFile = (id: string): string =>
+  `${MENDED.includes(id) ? 'mended/' : ''}${id}.play`;
 
 export const isDefect = (name: string): boolean => name.startsWith('issue-');

@@ -16,7 +16,12 @@ export interface FeedBase {
 
 export type FeedEvent =
   /** `skipped`: etcd skips ticks when it starts, so that less time went by than the ticks say. */
-  | { readonly type: 'election-timeout'; readonly afterMicros: number; readonly ticks: number; readonly skipped: boolean }
+  | {
+      readonly type: 'election-timeout';
+      readonly afterMicros: number;
+      readonly ticks: number;
+      readonly skipped: boolean;
+    }
   | { readonly type: 'became-follower'; readonly lead: string | undefined }
   | { readonly type: 'became-pre-candidate' }
   | { readonly type: 'became-candidate' }
@@ -37,8 +42,18 @@ export type FeedEvent =
       /** Of a lease: whom it hears. */
       readonly leader?: string | undefined;
     }
-  | { readonly type: 'appended'; readonly index: number; readonly count: number; readonly label: string }
-  | { readonly type: 'replicated'; readonly index: number; readonly count: number; readonly to: readonly string[] }
+  | {
+      readonly type: 'appended';
+      readonly index: number;
+      readonly count: number;
+      readonly label: string;
+    }
+  | {
+      readonly type: 'replicated';
+      readonly index: number;
+      readonly count: number;
+      readonly to: readonly string[];
+    }
   | { readonly type: 'acknowledged'; readonly index: number; readonly from: string }
   /**
    * `hint`: where the follower proposes to go on; `missing`: its log ends before, or begins after; undefined: that is
@@ -51,9 +66,19 @@ export type FeedEvent =
       readonly from: string;
       readonly missing: boolean | undefined;
     }
-  | { readonly type: 'truncated'; readonly from: number; readonly existingTerm: number; readonly newTerm: number }
+  | {
+      readonly type: 'truncated';
+      readonly from: number;
+      readonly existingTerm: number;
+      readonly newTerm: number;
+    }
   | { readonly type: 'committed'; readonly index: number; readonly holders: readonly string[] }
-  | { readonly type: 'applied'; readonly index: number; readonly label: string; readonly revision: number }
+  | {
+      readonly type: 'applied';
+      readonly index: number;
+      readonly label: string;
+      readonly revision: number;
+    }
   | { readonly type: 'saved'; readonly bytes: number; readonly lastIndex: number }
   | { readonly type: 'forwarded'; readonly to: string; readonly label: string }
   | { readonly type: 'request'; readonly client: string; readonly label: string }
@@ -65,13 +90,28 @@ export type FeedEvent =
       readonly error: string;
       readonly revision: number;
     }
-  | { readonly type: 'watch-created'; readonly client: string; readonly label: string; readonly startRevision: number }
-  | { readonly type: 'watch-fired'; readonly client: string; readonly revision: number; readonly events: number }
+  | {
+      readonly type: 'watch-created';
+      readonly client: string;
+      readonly label: string;
+      readonly startRevision: number;
+    }
+  | {
+      readonly type: 'watch-fired';
+      readonly client: string;
+      readonly revision: number;
+      readonly events: number;
+    }
   | { readonly type: 'watch-cancelled'; readonly client: string; readonly reason: string }
   | { readonly type: 'snapshot-sent'; readonly to: string; readonly index: number }
   | { readonly type: 'snapshot-applied'; readonly index: number }
   | { readonly type: 'log-compacted'; readonly index: number }
-  | { readonly type: 'recovered'; readonly entries: number; readonly lastIndex: number; readonly commit: number }
+  | {
+      readonly type: 'recovered';
+      readonly entries: number;
+      readonly lastIndex: number;
+      readonly commit: number;
+    }
   | { readonly type: 'started'; readonly incarnation: number }
   | { readonly type: 'killed'; readonly powerLoss: boolean }
   | { readonly type: 'frozen' }
@@ -91,7 +131,12 @@ export type FeedEvent =
   | { readonly type: 'retried'; readonly client: string; readonly endpoint: string }
   | { readonly type: 'partitioned'; readonly sides: readonly (readonly string[])[] }
   | { readonly type: 'healed' }
-  | { readonly type: 'link-changed'; readonly from: string; readonly to: string; readonly setting: string }
+  | {
+      readonly type: 'link-changed';
+      readonly from: string;
+      readonly to: string;
+      readonly setting: string;
+    }
   | {
       readonly type: 'message-lost';
       readonly from: string;
@@ -119,6 +164,16 @@ export type TimelineItem =
   | {
       readonly type: 'mark';
       readonly at: number;
-      readonly kind: 'election' | 'leader' | 'crash' | 'restart' | 'freeze' | 'thaw' | 'cut' | 'heal' | 'violation' | 'command';
+      readonly kind:
+        | 'election'
+        | 'leader'
+        | 'crash'
+        | 'restart'
+        | 'freeze'
+        | 'thaw'
+        | 'cut'
+        | 'heal'
+        | 'violation'
+        | 'command';
       readonly label: string;
     };

@@ -51,7 +51,9 @@ export interface MemberView {
    * The election timer: when it was reset, when it fires (µs, virtual); undefined for a leader and for a member that is
    * not up.
    */
-  readonly timer: { readonly startedAt: number; readonly firesAt: number; readonly ticks: number } | undefined;
+  readonly timer:
+    | { readonly startedAt: number; readonly firesAt: number; readonly ticks: number }
+    | undefined;
   /** Votes that a candidate has asked for, by name; empty otherwise. */
   readonly votes: readonly { readonly name: string; readonly vote: VoteState }[];
   /** A leader's bookkeeping; empty otherwise. */
@@ -153,7 +155,9 @@ export interface MessageView {
   readonly sentAt: number;
   readonly arrivesAt: number;
   /** Set when it is or will be lost on the way: where, as a fraction of the way, and why. */
-  readonly lost: { readonly at: number; readonly reason: 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' } | undefined;
+  readonly lost:
+    | { readonly at: number; readonly reason: 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' }
+    | undefined;
   readonly term: number;
   /** Number of entries carried. */
   readonly entries: number;
@@ -218,7 +222,13 @@ export type Headline =
       /** Where starting members is not enough: a step that it takes. Left out if no healing or thawing can help. */
       readonly remedy?: Remedy;
     }
-  | { readonly type: 'leader'; readonly leader: string; readonly term: number; readonly commit: number; readonly stale: readonly string[] };
+  | {
+      readonly type: 'leader';
+      readonly leader: string;
+      readonly term: number;
+      readonly commit: number;
+      readonly stale: readonly string[];
+    };
 
 export interface RunView {
   readonly engine: string;

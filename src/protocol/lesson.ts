@@ -105,7 +105,11 @@ export interface SheetStep {
   readonly type: LessonView['type'];
   readonly text: LessonText;
   readonly because: LessonText | undefined;
-  readonly answers: readonly { readonly text: LessonText; readonly idea: LessonText | undefined; readonly isTrue: boolean }[];
+  readonly answers: readonly {
+    readonly text: LessonText;
+    readonly idea: LessonText | undefined;
+    readonly isTrue: boolean;
+  }[];
   /** What is to be clicked on. */
   readonly clicked: string | undefined;
   /** Lines that reach the goal of a task. */
@@ -125,4 +129,6 @@ export interface LessonSheet {
 }
 
 /** `line` counts from 1. */
-export type OpenLessonAnswer = { readonly type: 'ok' } | { readonly type: 'error'; readonly line: number; readonly message: string };
+export type OpenLessonAnswer =
+  | { readonly type: 'ok' }
+  | { readonly type: 'error'; readonly line: number; readonly message: string };

@@ -140,7 +140,11 @@ export interface AttachQuery {
 export type AttachAnswer =
   /** `secret`: of the page of that cluster. */
   | { readonly type: 'ok'; readonly secret: string }
-  | { readonly type: 'error'; readonly problem: 'address' | 'certificate' | 'lost'; readonly detail: string };
+  | {
+      readonly type: 'error';
+      readonly problem: 'address' | 'certificate' | 'lost';
+      readonly detail: string;
+    };
 
 /** Where a page with the secret of the printed address asks for another cluster. */
 export const ATTACH_PATH = '/attach';
@@ -150,12 +154,20 @@ export const ATTACHED_PATH = '/attached';
 
 /** Plain data with bytes in it, as text. */
 export const textWithBytes = (data: unknown): string =>
-  JSON.stringify(data, (_key, value: unknown) => (value instanceof Uint8Array ? { base64: base64(value) } : value));
+  JSON.stringify(data, (_key, value: unknown) =>
+    value instanceof Uint8Array ? { base64: base64(value) } : value,
+  );
 
 /** @throws SyntaxError if it is no JSON */
 export function readWithBytes(text: string): unknown {
   return JSON.parse(text, (_key, value: unknown) => {
-    if (typeof value !== 'object' || value === null || !('base64' in value) || typeof value.base64 !== 'string') return value;
+    if (
+      typeof value !== 'object' ||
+      value === null ||
+      !('base64' in value) ||
+      typeof value.base64 !== 'string'
+    )
+      return value;
     const read = fromBase64(value.base64);
     return read.type === 'ok' ? read.bytes : undefined;
   });

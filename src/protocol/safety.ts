@@ -19,7 +19,14 @@ export const SAFETY_GROUPS = {
     'durable-before-sent',
   ],
   /** etcd's promises to those who read and write. */
-  clients: ['linearizability', 'serializable-read', 'one-revision', 'monotone-revision', 'lease-floor', 'v2-order'],
+  clients: [
+    'linearizability',
+    'serializable-read',
+    'one-revision',
+    'monotone-revision',
+    'lease-floor',
+    'v2-order',
+  ],
   /** etcd's promises to those who watch. */
   watch: [
     'watch-filter',

@@ -9,7 +9,12 @@ export type Selection =
   /** A message between members, or a call, an answer or a watch event: by the event that sent it. */
   | { readonly type: 'message'; readonly id: number }
   /** An entry as it lies in a member's log. */
-  | { readonly type: 'entry'; readonly member: string; readonly index: number; readonly term: number }
+  | {
+      readonly type: 'entry';
+      readonly member: string;
+      readonly index: number;
+      readonly term: number;
+    }
   /** An event of the trace; `at` is its instant in virtual µs. */
   | { readonly type: 'event'; readonly id: number; readonly at: number }
   /** A client's request: by the event that opened its call. */
@@ -19,7 +24,13 @@ export type Selection =
   | { readonly type: 'client'; readonly name: string }
   | { readonly type: 'key'; readonly key: string }
   /** A watch at a member: `client` by name, `call` and `watch` as the trace numbers them. */
-  | { readonly type: 'watch'; readonly member: string; readonly client: string; readonly call: number; readonly watch: number }
+  | {
+      readonly type: 'watch';
+      readonly member: string;
+      readonly client: string;
+      readonly call: number;
+      readonly watch: number;
+    }
   | { readonly type: 'lease'; readonly id: string }
   | { readonly type: 'term'; readonly term: number };
 

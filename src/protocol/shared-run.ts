@@ -31,7 +31,9 @@ export interface SharedRun {
 }
 
 /** `where` is a path into the run with the line of the file, such as `commands.3.at (line 12)`; empty for the whole. */
-export type OpenRunAnswer = { readonly type: 'ok' } | { readonly type: 'error'; readonly where: string; readonly message: string };
+export type OpenRunAnswer =
+  | { readonly type: 'ok' }
+  | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 /**
  * Why a file was not opened. `other`: what it was taken for. `run`: something is wrong in a saved run (as in

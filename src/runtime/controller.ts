@@ -14,21 +14,31 @@ type Call = (...args: readonly unknown[]) => unknown;
  * A conductor of its own for each tab. It begins with what shows a cluster; all that can be asked of it is loaded after
  * the first picture, and what is asked before that waits.
  */
-export function createController(environment: Environment, onLost: (error: unknown) => void = () => undefined): SimController {
+export function createController(
+  environment: Environment,
+  onLost: (error: unknown) => void = () => undefined,
+): SimController {
   const session = new Session(environment);
   let begin = (): void => undefined;
   const begun = new Promise<void>((resolve) => (begin = resolve));
   const calls = begun.then(async (): Promise<Calls> => {
-    const [{ callsOf }] = await Promise.all([import('#runtime/calls.ts'), environment.loadCommands()]);
+    const [{ callsOf }] = await Promise.all([
+      import('#runtime/calls.ts'),
+      environment.loadCommands(),
+    ]);
     return callsOf(session);
   });
   calls.catch(onLost);
-  const boot: SimController['boot'] = (options, onUpdate) => session.boot(options, onUpdate).finally(begin);
+  const boot: SimController['boot'] = (options, onUpdate) =>
+    session.boot(options, onUpdate).finally(begin);
   const later = (name: string): Call => {
-    return async (...args) => ((await calls) as unknown as Readonly<Record<string, Call>>)[name]?.(...args); // all that it has are calls
+    return async (...args) =>
+      ((await calls) as unknown as Readonly<Record<string, Call>>)[name]?.(...args); // all that it has are calls
   };
   // An object with a `then` would be waited for.
   const get = (own: object, name: string | symbol): unknown =>
-    name in own || typeof name !== 'string' || name === 'then' ? Reflect.get(own, name) : later(name);
+    name in own || typeof name !== 'string' || name === 'then'
+      ? Reflect.get(own, name)
+      : later(name);
   return new Proxy<object>({ boot }, { get }) as SimController; // `boot` and all of `Calls`
 }

@@ -5,10 +5,30 @@
  * starts the member.
  */
 
-import { endOnSignal, endpointError, exchange, failureText, type EndpointError } from '#terminal/etcdctl-v2/client.ts';
-import { fieldOf, itemsOf, numberOf, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
+import {
+  endOnSignal,
+  endpointError,
+  exchange,
+  failureText,
+  type EndpointError,
+} from '#terminal/etcdctl-v2/client.ts';
+import {
+  fieldOf,
+  itemsOf,
+  numberOf,
+  parseJson,
+  textOf,
+  type JsonValue,
+} from '#terminal/etcdctl-v2/json.ts';
 import { encodeValues, parseEndpoint, type Endpoint } from '#terminal/etcdctl-v2/url.ts';
-import { enterPhase, exit, type IoResult, type IoRequest, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  enterPhase,
+  exit,
+  type IoResult,
+  type IoRequest,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -36,9 +56,14 @@ const SECOND_MICROS = 1_000_000;
 const RETRIES_MAX = 16;
 const KEY_EXISTS = 105;
 
-export const say = (ctx: ScriptContext, word: DiscoveryWord): void => ctx.stdout(`${JSON.stringify(word)}\n`);
-const log = (ctx: ScriptContext, level: ServerLine['level'], message: string, fields: Readonly<Record<string, Serializable>>): void =>
-  say(ctx, { type: 'line', line: { level, message, fields } });
+export const say = (ctx: ScriptContext, word: DiscoveryWord): void =>
+  ctx.stdout(`${JSON.stringify(word)}\n`);
+const log = (
+  ctx: ScriptContext,
+  level: ServerLine['level'],
+  message: string,
+  fields: Readonly<Record<string, Serializable>>,
+): void => say(ctx, { type: 'line', line: { level, message, fields } });
 
 /** Whom it asks. */
 interface Place {
@@ -58,20 +83,30 @@ function* ask(
   target: string,
   body?: string,
 ): Generator<IoRequest, Heard, IoResult> {
-  const request = { method, target, ...(body === undefined ? {} : { body, contentType: 'application/x-www-form-urlencoded' }) };
+  const request = {
+    method,
+    target,
+    ...(body === undefined ? {} : { body, contentType: 'application/x-www-form-urlencoded' }),
+  };
   const isWatch = target.includes('wait=true');
-  const limits = { authorization: '', headMicros: isWatch ? 0 : SECOND_MICROS, totalMicros: isWatch ? 0 : REQUEST_MICROS };
+  const limits = {
+    authorization: '',
+    headMicros: isWatch ? 0 : SECOND_MICROS,
+    totalMicros: isWatch ? 0 : REQUEST_MICROS,
+  };
   const outcome = yield* exchange(ctx, endpoint, request, limits);
   const error = endpointError(endpoint, outcome);
   if (error !== undefined) return { ok: false, error };
-  if (outcome.type !== 'response') return { ok: false, error: { message: outcome.type, connection: true } };
+  if (outcome.type !== 'response')
+    return { ok: false, error: { message: outcome.type, connection: true } };
   const index = outcome.headers.find(([name]) => name.toLowerCase() === 'x-etcd-index')?.[1] ?? '0';
   return { ok: true, body: parseJson(fromUtf8(outcome.body)), index: Number(index) };
 }
 
 /** `100: Key not found (/discovery) [3]`; undefined for what is no error. */
 function refusal(body: JsonValue): string | undefined {
-  if (body === undefined) return 'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
+  if (body === undefined)
+    return 'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
   const code = fieldOf(body, 'errorCode');
   if (code === undefined) return undefined;
   return `${numberOf(code)}: ${textOf(fieldOf(body, 'message'))} (${textOf(fieldOf(body, 'cause'))}) [${numberOf(fieldOf(body, 'index'))}]`;
@@ -105,8 +140,17 @@ function* must(
     const error = failureText({ type: 'cluster', errors: [heard.error] });
     const path = target.replace(/\?.*/, '');
     const detail = `error #0: ${heard.error.message}\n`;
-    log(ctx, 'warn', 'failed to get from discovery server', { 'discovery-url': url, path, error, 'err-detail': detail });
-    log(ctx, 'info', 'retry connecting to discovery service', { url, reason: what, backoff: `${2 ** retries}s` });
+    log(ctx, 'warn', 'failed to get from discovery server', {
+      'discovery-url': url,
+      path,
+      error,
+      'err-detail': detail,
+    });
+    log(ctx, 'info', 'retry connecting to discovery service', {
+      url,
+      reason: what,
+      backoff: `${2 ** retries}s`,
+    });
     ctx.timer(RETRY_TIMER, 2 ** retries * SECOND_MICROS);
     for (let isOver = false; !isOver;) {
       const event = yield { type: 'next', lines: false };
@@ -126,7 +170,12 @@ interface Found {
 function* look(ctx: ScriptContext, place: Place): Generator<IoRequest, Found, IoResult> {
   const { path, self } = place;
   const what = 'cluster status check';
-  const config = yield* must(ctx, place, `${path}/_config/size?quorum=false&recursive=false&sorted=false`, what);
+  const config = yield* must(
+    ctx,
+    place,
+    `${path}/_config/size?quorum=false&recursive=false&sorted=false`,
+    what,
+  );
   const text = textOf(fieldOf(fieldOf(config.body, 'node'), 'value'));
   if (!/^\d{1,9}$/.test(text)) throw new Failed('discovery: size key is bad');
   const size = Number(text);
@@ -134,7 +183,8 @@ function* look(ctx: ScriptContext, place: Place): Generator<IoRequest, Found, Io
   const all = itemsOf(fieldOf(fieldOf(listed.body, 'node'), 'nodes')).map(nodeOf);
   const nodes = all.filter(({ id }) => id !== '_config').toSorted((a, b) => a.created - b.created);
   const own = nodes.findIndex(({ id }) => id === self);
-  if (nodes.length >= size && (own < 0 || own >= size)) throw new Failed('discovery: cluster is full');
+  if (nodes.length >= size && (own < 0 || own >= size))
+    throw new Failed('discovery: cluster is full');
   return { nodes, size, index: listed.index };
 }
 
@@ -147,10 +197,23 @@ function* join(ctx: ScriptContext): Script {
     const endpoint = { ...parsed.endpoint, base: url.replace(/^([a-z]+:\/\/[^/]*).*/, '$1') };
     const place: Place = { endpoint, path, self };
     yield* look(ctx, place);
-    const created = yield* ask(ctx, place, 'PUT', `${path}/${self}?prevExist=false`, encodeValues({ value }));
+    const created = yield* ask(
+      ctx,
+      place,
+      'PUT',
+      `${path}/${self}?prevExist=false`,
+      encodeValues({ value }),
+    );
     const problem = created.ok ? refusal(created.body) : created.error.message;
-    if (problem !== undefined) throw new Failed(problem.startsWith(`${KEY_EXISTS}:`) ? 'discovery: found duplicate id' : problem);
-    return enterPhase('await', { place: { ...place }, ...(yield* look(ctx, place)), isFirst: true } as unknown as Serializable); // made of plain values
+    if (problem !== undefined)
+      throw new Failed(
+        problem.startsWith(`${KEY_EXISTS}:`) ? 'discovery: found duplicate id' : problem,
+      );
+    return enterPhase('await', {
+      place: { ...place },
+      ...(yield* look(ctx, place)),
+      isFirst: true,
+    } as unknown as Serializable); // made of plain values
   } catch (error) {
     return failed(ctx, error);
   }
@@ -169,21 +232,35 @@ function* wait(ctx: ScriptContext, plain: Serializable): Script {
   const url = place.endpoint.base;
   for (const { id } of isFirst ? nodes : nodes.slice(-1)) {
     const isSelf = id === place.self;
-    log(ctx, 'info', `found ${isSelf ? 'self' : 'peer'} from discovery server`, { 'discovery-url': url, [isSelf ? 'self' : 'peer']: id });
+    log(ctx, 'info', `found ${isSelf ? 'self' : 'peer'} from discovery server`, {
+      'discovery-url': url,
+      [isSelf ? 'self' : 'peer']: id,
+    });
   }
   if (nodes.length >= size) {
-    log(ctx, 'info', 'found all needed peers from discovery server', { 'discovery-url': url, 'found-peers': size });
+    log(ctx, 'info', 'found all needed peers from discovery server', {
+      'discovery-url': url,
+      'found-peers': size,
+    });
     say(ctx, { type: 'cluster', text: nodes.map((node) => node.value).join(',') });
     return exit();
   }
   const counts = { 'found-peers': nodes.length, 'needed-peers': size - nodes.length };
-  log(ctx, 'info', 'found peers from discovery server; waiting for more', { 'discovery-url': url, ...counts });
+  log(ctx, 'info', 'found peers from discovery server; waiting for more', {
+    'discovery-url': url,
+    ...counts,
+  });
   try {
     const target = `${place.path}?recursive=true&wait=true&waitIndex=${index + 1}`;
     const news = yield* must(ctx, place, target, 'waiting for other nodes');
     const node = nodeOf(fieldOf(news.body, 'node'));
     const next = numberOf(fieldOf(fieldOf(news.body, 'node'), 'modifiedIndex'));
-    return enterPhase('await', { ...data, nodes: [...nodes, node], index: next, isFirst: false } as unknown as Serializable); // made of plain values
+    return enterPhase('await', {
+      ...data,
+      nodes: [...nodes, node],
+      index: next,
+      isFirst: false,
+    } as unknown as Serializable); // made of plain values
   } catch (error) {
     return failed(ctx, error);
   }

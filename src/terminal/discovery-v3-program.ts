@@ -5,13 +5,27 @@
  */
 
 import type { KeyValue } from '#etcd/api/gen/kv.ts';
-import { PutRequest, RangeRequest, WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  PutRequest,
+  RangeRequest,
+  WatchCreateRequest,
+  WatchRequest,
+  WatchResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { say } from '#terminal/discovery-program.ts';
 import { endOnSignal } from '#terminal/etcdctl-v2/client.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { enterPhase, call, errorText, exit, type PhaseResult, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  enterPhase,
+  call,
+  errorText,
+  exit,
+  type PhaseResult,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
@@ -27,13 +41,26 @@ type Peer = Readonly<Record<'memberKey' | 'memberInfo', string>>;
 type Attempt = Readonly<{ isRegistered: boolean; failures: number }>;
 type Waiting = Readonly<{ size: number; peers: readonly Peer[] }>;
 
-function log(ctx: ScriptContext, level: ServerLine['level'], message: string, more: ServerLine['fields']): void {
-  const fields = { 'discovery-token': ctx.args[0] ?? '', 'discovery-endpoints': ctx.args[3] ?? '', ...more };
+function log(
+  ctx: ScriptContext,
+  level: ServerLine['level'],
+  message: string,
+  more: ServerLine['fields'],
+): void {
+  const fields = {
+    'discovery-token': ctx.args[0] ?? '',
+    'discovery-endpoints': ctx.args[3] ?? '',
+    ...more,
+  };
   say(ctx, { type: 'line', line: { level, message, fields } });
 }
 
-const keyOf = (ctx: ScriptContext, name: string): string => `/_etcd/registry/${ctx.args[0] ?? ''}/${name}`;
-const selfOf = (ctx: ScriptContext): Peer => ({ memberKey: keyOf(ctx, `members/${ctx.args[1] ?? ''}`), memberInfo: ctx.args[2] ?? '' });
+const keyOf = (ctx: ScriptContext, name: string): string =>
+  `/_etcd/registry/${ctx.args[0] ?? ''}/${name}`;
+const selfOf = (ctx: ScriptContext): Peer => ({
+  memberKey: keyOf(ctx, `members/${ctx.args[1] ?? ''}`),
+  memberInfo: ctx.args[2] ?? '',
+});
 
 function giveUp(ctx: ScriptContext, error: string): PhaseResult {
   log(ctx, 'error', 'discovery failed to join cluster', { cluster: '', error });
@@ -42,11 +69,18 @@ function giveUp(ctx: ScriptContext, error: string): PhaseResult {
 }
 
 /** Those that are known and the new ones among some keys, in the order in which they came. */
-function withPeers(ctx: ScriptContext, known: readonly Peer[], kvs: readonly KeyValue[]): readonly Peer[] {
+function withPeers(
+  ctx: ScriptContext,
+  known: readonly Peer[],
+  kvs: readonly KeyValue[],
+): readonly Peer[] {
   const peers = [...known];
-  for (const { key, value } of kvs.toSorted((a, b) => Number(a.createRevision - b.createRevision))) {
+  for (const { key, value } of kvs.toSorted((a, b) =>
+    Number(a.createRevision - b.createRevision),
+  )) {
     const peer = { memberKey: fromUtf8(key), memberInfo: fromUtf8(value).trim() };
-    if (!peer.memberInfo.includes('=')) log(ctx, 'warn', 'invalid peer info returned from discovery service', peer);
+    if (!peer.memberInfo.includes('='))
+      log(ctx, 'warn', 'invalid peer info returned from discovery service', peer);
     else if (peers.some(({ memberKey }) => memberKey === peer.memberKey))
       log(ctx, 'warn', 'found duplicate peer from discovery service', peer);
     else {
@@ -57,9 +91,16 @@ function withPeers(ctx: ScriptContext, known: readonly Peer[], kvs: readonly Key
   return peers;
 }
 
-function* retry(ctx: ScriptContext, { isRegistered, failures }: Attempt, reason = 'cluster status check'): Script {
+function* retry(
+  ctx: ScriptContext,
+  { isRegistered, failures }: Attempt,
+  reason = 'cluster status check',
+): Script {
   const micros = 2 ** Math.min(failures + 1, DOUBLINGS_MAX) * MICROS_PER_SECOND;
-  log(ctx, 'warn', 'retry connecting to discovery service', { reason, backoff: goDuration(micros) });
+  log(ctx, 'warn', 'retry connecting to discovery service', {
+    reason,
+    backoff: goDuration(micros),
+  });
   ctx.timer(RETRY_TIMER, micros);
   endOnSignal(yield { type: 'next', lines: false });
   return enterPhase('look', { isRegistered, failures: failures + 1 } satisfies Attempt);
@@ -71,7 +112,10 @@ function* look(ctx: ScriptContext, plain: Serializable): Script {
   const [clusterSizeKey, membersKeyPrefix] = [keyOf(ctx, '_config/size'), keyOf(ctx, 'members')];
   const config = yield* call(KVService.Range, RangeRequest.create({ key: utf8(clusterSizeKey) }));
   if (!config.ok) {
-    log(ctx, 'warn', 'failed to get cluster size from discovery service', { clusterSizeKey, error: errorText(config.error) });
+    log(ctx, 'warn', 'failed to get cluster size from discovery service', {
+      clusterSizeKey,
+      error: errorText(config.error),
+    });
     return yield* retry(ctx, attempt);
   }
   const [text] = config.value.kvs.map(({ value }) => fromUtf8(value));
@@ -80,26 +124,46 @@ function* look(ctx: ScriptContext, plain: Serializable): Script {
   const range = { key: utf8(membersKeyPrefix), rangeEnd: prefixEnd(utf8(membersKeyPrefix)) };
   const listed = yield* call(KVService.Range, RangeRequest.create(range));
   if (!listed.ok) {
-    log(ctx, 'warn', 'failed to get cluster members from discovery service', { membersKeyPrefix, error: errorText(listed.error) });
+    log(ctx, 'warn', 'failed to get cluster members from discovery service', {
+      membersKeyPrefix,
+      error: errorText(listed.error),
+    });
     return yield* retry(ctx, attempt);
   }
   const size = Number(text);
   const peers = withPeers(ctx, [], listed.value.kvs).slice(0, size);
   const isFull = peers.length === size;
-  if (isFull && !peers.some(({ memberKey }) => memberKey === selfOf(ctx).memberKey)) return giveUp(ctx, 'discovery: cluster is full');
+  if (isFull && !peers.some(({ memberKey }) => memberKey === selfOf(ctx).memberKey))
+    return giveUp(ctx, 'discovery: cluster is full');
   if (!attempt.isRegistered) return yield* register(ctx, attempt);
   if (isFull) return finish(ctx, peers);
-  const value = WatchCreateRequest.create({ ...range, startRevision: (listed.value.header?.revision ?? 0n) + 1n });
-  ctx.open(STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
-  log(ctx, 'info', 'waiting for peers from discovery service', { clusterSize: size, 'found-peers': peers.length });
+  const value = WatchCreateRequest.create({
+    ...range,
+    startRevision: (listed.value.header?.revision ?? 0n) + 1n,
+  });
+  ctx.open(
+    STREAM,
+    WatchService.Watch.path,
+    WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
+  );
+  log(ctx, 'info', 'waiting for peers from discovery service', {
+    clusterSize: size,
+    'found-peers': peers.length,
+  });
   return enterPhase('watch', { size, peers } satisfies Waiting);
 }
 
 function* register(ctx: ScriptContext, attempt: Attempt): Script {
   const { memberKey, memberInfo } = selfOf(ctx);
-  const put = yield* call(KVService.Put, PutRequest.create({ key: utf8(memberKey), value: utf8(memberInfo) }));
+  const put = yield* call(
+    KVService.Put,
+    PutRequest.create({ key: utf8(memberKey), value: utf8(memberInfo) }),
+  );
   if (!put.ok) {
-    log(ctx, 'warn', 'failed to register members itself to the discovery service', { memberKey, error: errorText(put.error) });
+    log(ctx, 'warn', 'failed to register members itself to the discovery service', {
+      memberKey,
+      error: errorText(put.error),
+    });
     return yield* retry(ctx, attempt, 'register member itself');
   }
   log(ctx, 'info', 'register member itself successfully', { memberKey, memberInfo });
@@ -125,7 +189,10 @@ function* watch(ctx: ScriptContext, plain: Serializable): Script {
     response.events.flatMap(({ kv }) => kv ?? []),
   );
   if (peers.length < size) return enterPhase('watch', { size, peers } satisfies Waiting);
-  log(ctx, 'info', 'found all needed peers from discovery service', { clusterSize: size, 'found-peers': peers.length });
+  log(ctx, 'info', 'found all needed peers from discovery service', {
+    clusterSize: size,
+    'found-peers': peers.length,
+  });
   return finish(ctx, peers.slice(0, size));
 }
 

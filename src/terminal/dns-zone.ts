@@ -14,14 +14,21 @@ export interface SrvRecord {
   readonly port: number;
 }
 
-const RECORD = /^([\w.-]+?)\.?\s+(?:\d+\s+)?(?:IN\s+)?SRV\s+\d+\s+\d+\s+(\d{1,5})\s+([\w.-]+?)\.?\s*(?:;.*)?$/i;
+const RECORD =
+  /^([\w.-]+?)\.?\s+(?:\d+\s+)?(?:IN\s+)?SRV\s+\d+\s+\d+\s+(\d{1,5})\s+([\w.-]+?)\.?\s*(?:;.*)?$/i;
 
 /** Records of a service, in the order of the file. A text says that there are none, as Go does. */
-export function lookUpService(zone: string, service: string, domain: string): readonly SrvRecord[] | string {
+export function lookUpService(
+  zone: string,
+  service: string,
+  domain: string,
+): readonly SrvRecord[] | string {
   const name = `_${service}._tcp.${domain.replace(/\.$/, '')}`;
   const found = zone.split('\n').flatMap((line): readonly SrvRecord[] => {
     const [, owner = '', port = '', target = ''] = RECORD.exec(line.trim()) ?? [];
-    return owner.toLowerCase() === name.toLowerCase() ? [{ target: `${target}.`, port: Number(port) }] : [];
+    return owner.toLowerCase() === name.toLowerCase()
+      ? [{ target: `${target}.`, port: Number(port) }]
+      : [];
   });
   return found.length > 0 ? found : `lookup ${name} on 127.0.0.1:53: no such host`;
 }

@@ -27,8 +27,14 @@ const atOnce = (run: (args: readonly string[], start: ProgramStart) => Said): Pr
 
 const version = atOnce((args, s) =>
   args.includes('--version')
-    ? { stdout: `etcd Version: ${releaseOf(s.profile).version}\nGit SHA: none\nGo Version: none\nGo OS/Arch: none\n`, code: 0 }
-    : { stderr: 'etcd: a member is started by the terminal itself, not by a program in it\n', code: 1 },
+    ? {
+        stdout: `etcd Version: ${releaseOf(s.profile).version}\nGit SHA: none\nGo Version: none\nGo OS/Arch: none\n`,
+        code: 0,
+      }
+    : {
+        stderr: 'etcd: a member is started by the terminal itself, not by a program in it\n',
+        code: 1,
+      },
 );
 
 const PHASES = new Map([...URL_PHASES, ...TOKEN_PHASES]);
@@ -37,7 +43,16 @@ function discover(start: ProgramStart): ProgramStep {
   const args = start.argv.slice(2);
   const endpoints = args[3]?.split(',') ?? [];
   const phase = endpoints.length === 0 ? 'join' : 'look';
-  return launch(PHASES, { start, phase, args, flags: {}, changed: [], dash: -1, endpoints, timeoutMicros: REQUEST_MICROS });
+  return launch(PHASES, {
+    start,
+    phase,
+    args,
+    flags: {},
+    changed: [],
+    dash: -1,
+    endpoints,
+    timeoutMicros: REQUEST_MICROS,
+  });
 }
 
 export const etcd: Program = {

@@ -1,13 +1,25 @@
 /** etcdctl as a program of the world: arguments and environment in, a running command out. */
 
 import { bytesOfText } from '#base/bytes.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
+import {
+  DEFAULT_PROFILE,
+  isFrom,
+  profileOf,
+  releaseOf,
+  type EtcdVersion,
+} from '#base/etcd-version.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { endpointCommand } from '#terminal/etcdctl/commands/endpoint.ts';
 import { alarmCommand, defragCommand } from '#terminal/etcdctl/commands/maintenance.ts';
 import { authCommands } from '#terminal/etcdctl/commands/auth.ts';
 import { memberCommand, moveLeaderCommand } from '#terminal/etcdctl/commands/cluster.ts';
-import { collectPhases, resolve, type Command, type Invocation, type Phase } from '#terminal/etcdctl/command.ts';
+import {
+  collectPhases,
+  resolve,
+  type Command,
+  type Invocation,
+  type Phase,
+} from '#terminal/etcdctl/command.ts';
 import { downgradeCommand } from '#terminal/etcdctl/commands/downgrade.ts';
 import { flagValue, isList, variableOf, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { helpText } from '#terminal/etcdctl/help.ts';
@@ -15,7 +27,12 @@ import { kvCommands } from '#terminal/etcdctl/commands/kv.ts';
 import { leaseCommand } from '#terminal/etcdctl/commands/lease.ts';
 import { lockCommands } from '#terminal/etcdctl/commands/lock.ts';
 import { otherCommands } from '#terminal/etcdctl/commands/other.ts';
-import { noteOnCommand, noteOnFlag, startedAs, type Releases } from '#terminal/etcdctl/commands/other-versions.ts';
+import {
+  noteOnCommand,
+  noteOnFlag,
+  startedAs,
+  type Releases,
+} from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume, readsInput } from '#terminal/etcdctl/runner.ts';
 import { exit, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { snapshotCommand } from '#terminal/etcdctl/commands/snapshot.ts';
@@ -25,34 +42,108 @@ import { startV2, V2_PHASES } from '#terminal/etcdctl-v2/program.ts';
 
 /** Flags of every command, in the order of etcdctl's help. */
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
-  { name: 'cacert', type: 'string', fallback: '', usage: 'file of the authorities whose servers are trusted' },
-  { name: 'cert', type: 'string', fallback: '', usage: 'file of a certificate to show to the server' },
-  { name: 'command-timeout', type: 'duration', fallback: '5s', usage: 'how long a short command may take' },
+  {
+    name: 'cacert',
+    type: 'string',
+    fallback: '',
+    usage: 'file of the authorities whose servers are trusted',
+  },
+  {
+    name: 'cert',
+    type: 'string',
+    fallback: '',
+    usage: 'file of a certificate to show to the server',
+  },
+  {
+    name: 'command-timeout',
+    type: 'duration',
+    fallback: '5s',
+    usage: 'how long a short command may take',
+  },
   { name: 'debug', type: 'bool', fallback: 'false', usage: 'print the settings first' },
   { name: 'dial-timeout', type: 'duration', fallback: '2s', usage: 'accepted and without effect' },
-  { name: 'discovery-srv', shorthand: 'd', type: 'string', fallback: '', usage: 'domain whose SRV records name the endpoints' },
-  { name: 'discovery-srv-name', type: 'string', fallback: '', usage: 'added to the name of the service' },
-  { name: 'endpoints', type: 'strings', fallback: '127.0.0.1:2379', usage: 'where members answer clients' },
+  {
+    name: 'discovery-srv',
+    shorthand: 'd',
+    type: 'string',
+    fallback: '',
+    usage: 'domain whose SRV records name the endpoints',
+  },
+  {
+    name: 'discovery-srv-name',
+    type: 'string',
+    fallback: '',
+    usage: 'added to the name of the service',
+  },
+  {
+    name: 'endpoints',
+    type: 'strings',
+    fallback: '127.0.0.1:2379',
+    usage: 'where members answer clients',
+  },
   { name: 'hex', type: 'bool', fallback: 'false', usage: 'print keys and values in hexadecimal' },
-  { name: 'insecure-discovery', type: 'bool', fallback: 'true', usage: 'take records of endpoints without TLS too' },
-  { name: 'insecure-skip-tls-verify', type: 'bool', fallback: 'false', usage: 'trust every server; needs TLS by another flag' },
-  { name: 'insecure-transport', type: 'bool', fallback: 'true', usage: 'no TLS, unless certificates are given' },
-  { name: 'keepalive-time', type: 'duration', fallback: '2s', usage: 'accepted and without effect' },
-  { name: 'keepalive-timeout', type: 'duration', fallback: '6s', usage: 'accepted and without effect' },
+  {
+    name: 'insecure-discovery',
+    type: 'bool',
+    fallback: 'true',
+    usage: 'take records of endpoints without TLS too',
+  },
+  {
+    name: 'insecure-skip-tls-verify',
+    type: 'bool',
+    fallback: 'false',
+    usage: 'trust every server; needs TLS by another flag',
+  },
+  {
+    name: 'insecure-transport',
+    type: 'bool',
+    fallback: 'true',
+    usage: 'no TLS, unless certificates are given',
+  },
+  {
+    name: 'keepalive-time',
+    type: 'duration',
+    fallback: '2s',
+    usage: 'accepted and without effect',
+  },
+  {
+    name: 'keepalive-timeout',
+    type: 'duration',
+    fallback: '6s',
+    usage: 'accepted and without effect',
+  },
   { name: 'key', type: 'string', fallback: '', usage: 'file of the key of --cert' },
   { name: 'password', type: 'string', fallback: '', usage: 'password of --user' },
   { name: 'user', type: 'string', fallback: '', usage: 'name[:password] to log in with' },
-  { name: 'write-out', shorthand: 'w', type: 'string', fallback: 'simple', usage: 'output format: fields, json, protobuf, simple, table' },
+  {
+    name: 'write-out',
+    shorthand: 'w',
+    type: 'string',
+    fallback: 'simple',
+    usage: 'output format: fields, json, protobuf, simple, table',
+  },
 ];
 
 /** From 3.6 on. */
 const SIZE_FLAGS: readonly FlagSpec[] = [
-  { name: 'max-recv-bytes', type: 'int64', fallback: '0', usage: 'largest answer to a single call; 0: any' },
-  { name: 'max-request-bytes', type: 'int64', fallback: '0', usage: 'largest request of a single call; 0: 2 MiB' },
+  {
+    name: 'max-recv-bytes',
+    type: 'int64',
+    fallback: '0',
+    usage: 'largest answer to a single call; 0: any',
+  },
+  {
+    name: 'max-request-bytes',
+    type: 'int64',
+    fallback: '0',
+    usage: 'largest request of a single call; 0: 2 MiB',
+  },
 ];
 
 const globalFlags = (profile: string): readonly FlagSpec[] =>
-  isFrom(profile, '3.6') ? [...GLOBAL_FLAGS, ...SIZE_FLAGS].toSorted((a, b) => (a.name < b.name ? -1 : 1)) : GLOBAL_FLAGS;
+  isFrom(profile, '3.6')
+    ? [...GLOBAL_FLAGS, ...SIZE_FLAGS].toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    : GLOBAL_FLAGS;
 
 function* version(ctx: ScriptContext): Script {
   const { version: number, api } = releaseOf(ctx.start.profile);
@@ -82,21 +173,40 @@ function buildTree(profile: EtcdVersion): Command {
     ...authCommands(newer),
     ...(newest ? [downgradeCommand] : []),
   ];
-  return { name: 'etcdctl', use: '', short: 'A command line client for etcd3.', flags: [], children };
+  return {
+    name: 'etcdctl',
+    use: '',
+    short: 'A command line client for etcd3.',
+    flags: [],
+    children,
+  };
 }
 
-const TREES: Releases = { '3.4.23': buildTree('3.4.23'), '3.5': buildTree('3.5'), '3.6': buildTree('3.6') };
+const TREES: Releases = {
+  '3.4.23': buildTree('3.4.23'),
+  '3.5': buildTree('3.5'),
+  '3.6': buildTree('3.6'),
+};
 const PHASES: Readonly<Record<EtcdVersion, ReadonlyMap<string, Phase>>> = {
   '3.4.23': new Map([...collectPhases(TREES['3.4.23']), ...V2_PHASES]),
   '3.5': new Map([...collectPhases(TREES['3.5']), ...V2_PHASES]),
   '3.6': collectPhases(TREES['3.6']),
 };
-const pick = <T>(of: Readonly<Record<EtcdVersion, T>>, profile: string): T => of[profileOf(profile) ?? DEFAULT_PROFILE];
+const pick = <T>(of: Readonly<Record<EtcdVersion, T>>, profile: string): T =>
+  of[profileOf(profile) ?? DEFAULT_PROFILE];
 
 /** Commands that etcdutl has from 3.6 on. */
-const MOVED = { 'snapshot status': 'etcdutl snapshot status', 'snapshot restore': 'etcdutl snapshot restore' };
+const MOVED = {
+  'snapshot status': 'etcdutl snapshot status',
+  'snapshot restore': 'etcdutl snapshot restore',
+};
 
-const finished = (start: ProgramStart, stdout: string, stderr: string, code: number): ProgramStep => ({
+const finished = (
+  start: ProgramStart,
+  stdout: string,
+  stderr: string,
+  code: number,
+): ProgramStep => ({
   state: { start: { profile: start.profile } },
   effects: [
     ...(stdout === '' ? [] : [{ type: 'stdout', data: bytesOfText(stdout) } as const]),
@@ -112,7 +222,9 @@ const finished = (start: ProgramStart, stdout: string, stderr: string, code: num
 function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
   return globalFlags(profile).map((spec) => {
     const value = env[variableOf(spec.name)];
-    return value === undefined || value === '' || flagValue(spec.type, value).type === 'error' ? spec : { ...spec, fallback: value };
+    return value === undefined || value === '' || flagValue(spec.type, value).type === 'error'
+      ? spec
+      : { ...spec, fallback: value };
   });
 }
 
@@ -121,14 +233,23 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   const api = isFrom(start.profile, '3.6') ? '3' : (start.env['ETCDCTL_API'] ?? '3');
   if (api === '2') {
     const v2 = startV2(start, releaseOf(start.profile).version);
-    return v2.type === 'say' ? finished(start, v2.stdout, v2.stderr, v2.code) : launch(pick(PHASES, start.profile), v2.launch);
+    return v2.type === 'say'
+      ? finished(start, v2.stdout, v2.stderr, v2.code)
+      : launch(pick(PHASES, start.profile), v2.launch);
   }
-  if (api !== '3' && api !== '') return finished(start, '', `unsupported API version${start.profile === '3.4.23' ? '' : ':'} ${api}\n`, 1);
+  if (api !== '3' && api !== '')
+    return finished(
+      start,
+      '',
+      `unsupported API version${start.profile === '3.4.23' ? '' : ':'} ${api}\n`,
+      1,
+    );
   const tree = pick(TREES, start.profile);
   const globals = globalsFromEnv(start);
   const found = resolve(tree, start.argv.slice(1), globals);
   const note = found.type === 'run' ? '' : noteOn(start, found);
-  if (found.type === 'error') return finished(start, '', `${problemText(start.profile, found.stderr)}${note}`, found.code);
+  if (found.type === 'error')
+    return finished(start, '', `${problemText(start.profile, found.stderr)}${note}`, found.code);
   if (found.type === 'help') {
     const { version: number, api: apiVersion } = releaseOf(start.profile);
     const help = helpText(tree, found.path, globalFlags(start.profile), number, apiVersion);
@@ -149,10 +270,15 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
 
 /** 3.6 says once what is wrong with a command line, earlier ones twice. */
 const problemText = (profile: string, stderr: string): string =>
-  isFrom(profile, '3.6') ? stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n') : stderr;
+  isFrom(profile, '3.6')
+    ? stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n')
+    : stderr;
 
 /** Whether another release has what was not found; for people at a terminal alone. */
-function noteOn({ argv, profile, columns, env }: ProgramStart, found: Exclude<Invocation, { readonly type: 'run' }>): string {
+function noteOn(
+  { argv, profile, columns, env }: ProgramStart,
+  found: Exclude<Invocation, { readonly type: 'run' }>,
+): string {
   if (columns === 0) return '';
   if (env['ETCDCTL_API'] === '2' && isFrom(profile, '3.6'))
     return 'note: etcd 3.6 has no v2 API, and ETCDCTL_API is not read any more: `play new --enable-v2` makes a cluster of 3.5 that has it\n';

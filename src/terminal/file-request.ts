@@ -13,7 +13,12 @@ export const HOME = '/home/you';
 export type PlainFileRequest =
   | { readonly type: 'read'; readonly path: string }
   /** `append` adds to what is there; either way the file is made if needed, its folder is not. */
-  | { readonly type: 'write'; readonly path: string; readonly data: Bytes; readonly append: boolean }
+  | {
+      readonly type: 'write';
+      readonly path: string;
+      readonly data: Bytes;
+      readonly append: boolean;
+    }
   /** A file, or an empty folder; `recursive` a folder with all that is in it. */
   | { readonly type: 'remove'; readonly path: string; readonly recursive: boolean }
   /** `parents`: makes the folders above it too, and has nothing against one that is there. */
@@ -38,9 +43,22 @@ export interface StorageRequest {
 }
 
 /** Also what makes files of files, a data directory out of a snapshot, and what looks into one. */
-export type FileRequest = PlainFileRequest | SnapshotStatusRequest | StorageRequest | RestoreRequest;
+export type FileRequest =
+  | PlainFileRequest
+  | SnapshotStatusRequest
+  | StorageRequest
+  | RestoreRequest;
 
-export type FileErrorCode = 'ENOENT' | 'EISDIR' | 'ENOTDIR' | 'EEXIST' | 'ENOTEMPTY' | 'ENOSPC' | 'EROFS' | 'ENAMETOOLONG' | 'EINVAL';
+export type FileErrorCode =
+  | 'ENOENT'
+  | 'EISDIR'
+  | 'ENOTDIR'
+  | 'EEXIST'
+  | 'ENOTEMPTY'
+  | 'ENOSPC'
+  | 'EROFS'
+  | 'ENAMETOOLONG'
+  | 'EINVAL';
 
 /** One name in a folder. `bytes` is 0 for a folder. */
 export interface FolderEntry {
@@ -70,7 +88,9 @@ export interface SnapshotAnswer {
   /** Of the release that its form belongs to, such as `3.6.0`; '' up to 3.5. */
   readonly version?: string;
   /** What HashKV says of its keys, from 3.6 on; a text says why it does not. */
-  readonly keysHash?: { readonly hash: number; readonly revision: number; readonly compactRevision: number } | string;
+  readonly keysHash?:
+    | { readonly hash: number; readonly revision: number; readonly compactRevision: number }
+    | string;
 }
 
 export type FileAnswer =
@@ -96,11 +116,20 @@ const TEXTS: Readonly<Record<FileErrorCode, string>> = {
   EINVAL: 'invalid argument',
 };
 
-export const fileFailure = (code: FileErrorCode): FileFailure => ({ type: 'error', code, message: TEXTS[code] });
+export const fileFailure = (code: FileErrorCode): FileFailure => ({
+  type: 'error',
+  code,
+  message: TEXTS[code],
+});
 
 /** An absolute path without `.`, `..` and doubled slashes; `~` is {@link HOME}. */
 export function resolvePath(path: string, cwd: string = HOME): string {
-  const full = path === '~' || path.startsWith('~/') ? HOME + path.slice(1) : path.startsWith('/') ? path : `${cwd}/${path}`;
+  const full =
+    path === '~' || path.startsWith('~/')
+      ? HOME + path.slice(1)
+      : path.startsWith('/')
+        ? path
+        : `${cwd}/${path}`;
   const parts: string[] = [];
   for (const part of full.split('/')) {
     if (part === '..') parts.pop();

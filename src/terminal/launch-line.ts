@@ -2,7 +2,8 @@
 
 import type { LaunchFlags, LaunchServerSettings, LaunchSettings } from '#terminal/launch.ts';
 
-const duration = (micros: number): string => (micros % 1_000_000 === 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`);
+const duration = (micros: number): string =>
+  micros % 1_000_000 === 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`;
 const milliseconds = (micros: number): string => `${micros / 1000}`;
 
 /** Words of the flags that are given, `etcd` first. */
@@ -17,7 +18,12 @@ export function launchWords(flags: LaunchFlags): readonly string[] {
   add('initial-advertise-peer-urls', flags.peerUrls?.join(','));
   add('listen-client-urls', flags.listenClientUrls?.join(','));
   add('advertise-client-urls', flags.clientUrls?.join(','));
-  add('initial-cluster', flags.initialCluster?.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(','));
+  add(
+    'initial-cluster',
+    flags.initialCluster
+      ?.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`))
+      .join(','),
+  );
   add('initial-cluster-token', flags.initialClusterToken);
   add('initial-cluster-state', flags.initialClusterState);
   if (flags.forceNewCluster === true) words.push('--force-new-cluster');
@@ -28,8 +34,14 @@ export function launchWords(flags: LaunchFlags): readonly string[] {
 /** Words of the flags that change how a member works. */
 export function settingWords(settings: LaunchSettings): readonly string[] {
   const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
-    ['heartbeat-interval', settings.heartbeatMicros === undefined ? undefined : milliseconds(settings.heartbeatMicros)],
-    ['election-timeout', settings.electionMicros === undefined ? undefined : milliseconds(settings.electionMicros)],
+    [
+      'heartbeat-interval',
+      settings.heartbeatMicros === undefined ? undefined : milliseconds(settings.heartbeatMicros),
+    ],
+    [
+      'election-timeout',
+      settings.electionMicros === undefined ? undefined : milliseconds(settings.electionMicros),
+    ],
     ['pre-vote', settings.preVote],
     ['snapshot-count', settings.snapshotCount],
     ['experimental-snapshot-catchup-entries', settings.snapshotCatchUpEntries],
@@ -43,12 +55,18 @@ export function settingWords(settings: LaunchSettings): readonly string[] {
   return given.flatMap(([name, value]) => (value === undefined ? [] : [`--${name}=${value}`]));
 }
 
-function serverFlags(s: LaunchServerSettings): readonly (readonly [string, string | number | boolean | undefined])[] {
-  const time = (micros: number | undefined): string | undefined => (micros === undefined ? undefined : duration(micros));
+function serverFlags(
+  s: LaunchServerSettings,
+): readonly (readonly [string, string | number | boolean | undefined])[] {
+  const time = (micros: number | undefined): string | undefined =>
+    micros === undefined ? undefined : duration(micros);
   const { autoCompaction } = s;
   return [
     ['auto-compaction-mode', autoCompaction?.mode === 'off' ? 'periodic' : autoCompaction?.mode],
-    ['auto-compaction-retention', autoCompaction === undefined ? undefined : retentionText(autoCompaction)],
+    [
+      'auto-compaction-retention',
+      autoCompaction === undefined ? undefined : retentionText(autoCompaction),
+    ],
     ['experimental-enable-lease-checkpoint', s.leaseCheckpoint],
     ['experimental-enable-lease-checkpoint-persist', s.leaseCheckpointPersist],
     ['experimental-initial-corrupt-check', s.initialCorruptCheck],
@@ -62,7 +80,10 @@ function serverFlags(s: LaunchServerSettings): readonly (readonly [string, strin
     ['experimental-stop-grpc-service-on-defrag', s.stopGrpcOnDefrag],
     ['listen-metrics-urls', s.metricsUrls],
     ['experimental-txn-mode-write-with-shared-buffer', s.sharedTxnBuffer],
-    ['feature-gates', s.memberLocalAddr === undefined ? undefined : `SetMemberLocalAddr=${s.memberLocalAddr}`],
+    [
+      'feature-gates',
+      s.memberLocalAddr === undefined ? undefined : `SetMemberLocalAddr=${s.memberLocalAddr}`,
+    ],
     ['v2-deprecation', s.skipV2Check === true ? 'write-only-skip-check' : undefined],
     ['auth-token-ttl', s.authTokenTtlSeconds],
     ['enable-v2', s.enableV2],

@@ -56,19 +56,36 @@ export function parseMix(text: string): LoadMix | undefined {
   return mix.length === 0 ? undefined : mix;
 }
 
-export const mixText = (mix: LoadMix): string => mix.map(([kind, weight]) => `${kind}:${weight}`).join(',');
+export const mixText = (mix: LoadMix): string =>
+  mix.map(([kind, weight]) => `${kind}:${weight}`).join(',');
 
 /** The whole line, as it could be typed. */
-export function loadLine({ clients, rate, mix, keys, size, prefix, through }: LoadSettings): string {
+export function loadLine({
+  clients,
+  rate,
+  mix,
+  keys,
+  size,
+  prefix,
+  through,
+}: LoadSettings): string {
   const more = [
     ...(prefix === LOAD_DEFAULTS.prefix ? [] : [`--prefix ${prefix}`]),
     ...(through === undefined ? [] : [`--through ${through}`]),
   ];
-  return [`play traffic start --clients ${clients} --rate ${rate} --mix ${mixText(mix)} --keys ${keys} --size ${size}`, ...more].join(' ');
+  return [
+    `play traffic start --clients ${clients} --rate ${rate} --mix ${mixText(mix)} --keys ${keys} --size ${size}`,
+    ...more,
+  ].join(' ');
 }
 
 /** The words of the client number `client` (from 1). Its last word says in the drawing what it does. */
-export function loadArgv(settings: LoadSettings, client: number, endpoints: readonly string[], seed: number): readonly string[] {
+export function loadArgv(
+  settings: LoadSettings,
+  client: number,
+  endpoints: readonly string[],
+  seed: number,
+): readonly string[] {
   const { clients, rate, mix, keys, size, prefix } = settings;
   return [
     LOAD_PROGRAM,

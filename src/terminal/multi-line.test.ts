@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { lastLineOfCommand } from '#terminal/shell/parse.ts';
 
-const lastLine = (...lines: readonly string[]): number | string => lastLineOfCommand(lines[0] ?? '', lines, 0);
+const lastLine = (...lines: readonly string[]): number | string =>
+  lastLineOfCommand(lines[0] ?? '', lines, 0);
 
 it.each([
   ['cat <<EOF', 'EOF'],
@@ -15,5 +16,7 @@ it.each([
 
 it('gives up on an unclosed quote that every later line might close', () => {
   const rest = Array.from({ length: 1000 }, () => `etcdctl put key '${'a'.repeat(1000)}'`);
-  expect(lastLine("echo 'open", ...rest)).toMatch(/^the command is still open after \d+ lines: unterminated single quote$/);
+  expect(lastLine("echo 'open", ...rest)).toMatch(
+    /^the command is still open after \d+ lines: unterminated single quote$/,
+  );
 });

@@ -40,7 +40,11 @@ export type CallEvent =
   | { readonly type: 'refused'; readonly why?: ConnectionFailure }
   /** The connection broke after it was made: `code = Unavailable desc = transport is closing` in etcdctl's words. */
   | { readonly type: 'broken' }
-  | { readonly type: 'http-head'; readonly status: number; readonly headers: readonly (readonly [string, string])[] }
+  | {
+      readonly type: 'http-head';
+      readonly status: number;
+      readonly headers: readonly (readonly [string, string])[];
+    }
   | { readonly type: 'http-body'; readonly body: Bytes; readonly last: boolean };
 
 /** What a child process does. */
@@ -121,8 +125,17 @@ export type ProgramEffect =
       readonly output: 'inherit' | 'piped';
       readonly input: Bytes | undefined;
     }
-  | { readonly type: 'child-input'; readonly child: number; readonly data: Bytes; readonly end: boolean }
-  | { readonly type: 'child-signal'; readonly child: number; readonly signal: 'INT' | 'TERM' | 'KILL' }
+  | {
+      readonly type: 'child-input';
+      readonly child: number;
+      readonly data: Bytes;
+      readonly end: boolean;
+    }
+  | {
+      readonly type: 'child-signal';
+      readonly child: number;
+      readonly signal: 'INT' | 'TERM' | 'KILL';
+    }
   /** Ends the program: open calls are cancelled, timers dropped, children killed. */
   | { readonly type: 'exit'; readonly code: number };
 

@@ -8,11 +8,20 @@ import { goQuote } from '#base/text/go-quote.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import { flagBoolean, flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
+import {
+  flagBoolean,
+  flagNumber,
+  flagText,
+  type FlagKind,
+  type PlayWords,
+} from '#terminal/play/play-flags.ts';
 import { readRecordedLaunch, recordedLaunchWords } from '#terminal/recorded-launch.ts';
 import type { PlayCommand, SimCommand } from '#terminal/sim-command.ts';
 
-type Recorded = Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }>;
+type Recorded = Extract<
+  SimCommand,
+  { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }
+>;
 type Result = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 
 /** The client that `play exec` means without `--client`. */
@@ -39,7 +48,14 @@ export function recordedLine(command: Recorded): string {
   }
 }
 
-function execLine({ process, client, argv, env, stdin, columns }: Extract<SimCommand, { readonly type: 'start' }>): string {
+function execLine({
+  process,
+  client,
+  argv,
+  env,
+  stdin,
+  columns,
+}: Extract<SimCommand, { readonly type: 'start' }>): string {
   const flags = [
     ...(client === CLIENT ? [] : [`--client=${client}`]),
     ...(columns === 0 ? [] : [`--columns=${columns}`]),
@@ -50,17 +66,34 @@ function execLine({ process, client, argv, env, stdin, columns }: Extract<SimCom
 }
 
 const sim = (command: SimCommand): Result => ({ type: 'ok', command: { type: 'world', command } });
-const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
+const problem = (message: string, column: number): SyntaxProblem => ({
+  type: 'error',
+  message,
+  column,
+});
 const PROCESS_MAX = 64;
 
 function readExec({ words, flags }: PlayWords, head: Word): Result {
   const [process, ...rest] = words;
   const first = rest.findIndex((word) => !word.text.includes('='));
-  if (process === undefined || first === -1 || process.text === '' || process.text.length > PROCESS_MAX)
-    return problem('play exec needs a name for the process and a program: play exec p1 -- etcdctl get a', process?.column ?? head.column);
-  const variables = rest.slice(0, first).map(({ text }) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)] as const);
+  if (
+    process === undefined ||
+    first === -1 ||
+    process.text === '' ||
+    process.text.length > PROCESS_MAX
+  )
+    return problem(
+      'play exec needs a name for the process and a program: play exec p1 -- etcdctl get a',
+      process?.column ?? head.column,
+    );
+  const variables = rest
+    .slice(0, first)
+    .map(
+      ({ text }) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)] as const,
+    );
   const client = flagText(flags, 'client') ?? CLIENT;
-  if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(client)) return problem(`${goQuote(client)} is no name of a client`, head.column);
+  if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(client))
+    return problem(`${goQuote(client)} is no name of a client`, head.column);
   return sim({
     type: 'start',
     process: process.text,
@@ -75,8 +108,10 @@ function readExec({ words, flags }: PlayWords, head: Word): Result {
 function readInput({ words, flags }: PlayWords, head: Word): Result {
   const [process, text, extra] = words;
   const end = flagBoolean(flags, 'end') ?? false;
-  if (process === undefined || (text === undefined && !end)) return problem('play input needs a process, and a text or --end', head.column);
-  if (extra !== undefined) return problem(`play input takes one text, not ${goQuote(extra.text)} too`, extra.column);
+  if (process === undefined || (text === undefined && !end))
+    return problem('play input needs a process, and a text or --end', head.column);
+  if (extra !== undefined)
+    return problem(`play input takes one text, not ${goQuote(extra.text)} too`, extra.column);
   return sim({ type: 'stdin', process: process.text, data: text?.text ?? '', end });
 }
 
@@ -84,20 +119,32 @@ function readSignal({ words }: PlayWords, head: Word): Result {
   const [process, signal, extra] = words;
   const known = (['INT', 'TERM', 'KILL'] as const).find((name) => name === signal?.text);
   if (process === undefined || known === undefined || extra !== undefined)
-    return problem('play signal needs a process and INT, TERM or KILL', extra?.column ?? signal?.column ?? head.column);
+    return problem(
+      'play signal needs a process and INT, TERM or KILL',
+      extra?.column ?? signal?.column ?? head.column,
+    );
   return sim({ type: 'signal', process: process.text, signal: known });
 }
 
 function readFile({ words, flags }: PlayWords, head: Word): Result {
   const [action, path, text, extra] = words;
-  const known = (['write', 'append', 'remove', 'mkdir', 'rename'] as const).find((name) => name === action?.text);
+  const known = (['write', 'append', 'remove', 'mkdir', 'rename'] as const).find(
+    (name) => name === action?.text,
+  );
   if (known === undefined || path?.text.startsWith('/') !== true)
     return problem(
       'play file needs write, append, remove, mkdir or rename, a path that begins with /, and a text',
       action?.column ?? head.column,
     );
-  if (extra !== undefined) return problem(`play file takes one text, not ${goQuote(extra.text)} too`, extra.column);
-  return sim({ type: 'file', action: known, path: path.text, text: text?.text ?? '', base64: flagBoolean(flags, 'base64') ?? false });
+  if (extra !== undefined)
+    return problem(`play file takes one text, not ${goQuote(extra.text)} too`, extra.column);
+  return sim({
+    type: 'file',
+    action: known,
+    path: path.text,
+    text: text?.text ?? '',
+    base64: flagBoolean(flags, 'base64') ?? false,
+  });
 }
 
 function readLaunch({ words }: PlayWords, head: Word): Result {
@@ -107,7 +154,13 @@ function readLaunch({ words }: PlayWords, head: Word): Result {
 
 /** Commands by name, with the flags that they know. */
 export const RECORDED_COMMANDS: Readonly<
-  Record<string, { readonly flags: Readonly<Record<string, FlagKind>>; readonly read: (split: PlayWords, head: Word) => Result }>
+  Record<
+    string,
+    {
+      readonly flags: Readonly<Record<string, FlagKind>>;
+      readonly read: (split: PlayWords, head: Word) => Result;
+    }
+  >
 > = {
   exec: { flags: { client: 'text', columns: 'count', stdin: 'text' }, read: readExec },
   input: { flags: { end: 'switch' }, read: readInput },

@@ -11,30 +11,37 @@ import { timeText } from '#terminal/text/time-text.ts';
 
 /** How a value is written. */
 type Kind = 'text' | 'list' | 'cluster' | 'switch' | 'number' | 'time' | 'compaction';
-type Value = string | readonly string[] | readonly LaunchMember[] | boolean | number | LaunchServerSettings['autoCompaction'];
+type Value =
+  | string
+  | readonly string[]
+  | readonly LaunchMember[]
+  | boolean
+  | number
+  | LaunchServerSettings['autoCompaction'];
 
 /** Fields of the flags themselves, by flag. */
-const OWN: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>> = {
-  'data-dir': ['dataDir', 'text'],
-  'initial-advertise-peer-urls': ['peerUrls', 'list'],
-  'listen-peer-urls': ['listenPeerUrls', 'list'],
-  'advertise-client-urls': ['clientUrls', 'list'],
-  'listen-client-urls': ['listenClientUrls', 'list'],
-  'initial-cluster': ['initialCluster', 'cluster'],
-  'initial-cluster-token': ['initialClusterToken', 'text'],
-  'initial-cluster-state': ['initialClusterState', 'text'],
-  'force-new-cluster': ['forceNewCluster', 'switch'],
-  'heartbeat-interval': ['heartbeatMicros', 'time'],
-  'election-timeout': ['electionMicros', 'time'],
-  'pre-vote': ['preVote', 'switch'],
-  'snapshot-count': ['snapshotCount', 'number'],
-  'experimental-snapshot-catchup-entries': ['snapshotCatchUpEntries', 'number'],
-  'max-request-bytes': ['maxRequestBytes', 'number'],
-  'max-txn-ops': ['maxTxnOps', 'number'],
-  'quota-backend-bytes': ['quotaBackendBytes', 'number'],
-  'strict-reconfig-check': ['strictReconfigCheck', 'switch'],
-  'experimental-max-learners': ['learnersMax', 'number'],
-};
+const OWN: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>> =
+  {
+    'data-dir': ['dataDir', 'text'],
+    'initial-advertise-peer-urls': ['peerUrls', 'list'],
+    'listen-peer-urls': ['listenPeerUrls', 'list'],
+    'advertise-client-urls': ['clientUrls', 'list'],
+    'listen-client-urls': ['listenClientUrls', 'list'],
+    'initial-cluster': ['initialCluster', 'cluster'],
+    'initial-cluster-token': ['initialClusterToken', 'text'],
+    'initial-cluster-state': ['initialClusterState', 'text'],
+    'force-new-cluster': ['forceNewCluster', 'switch'],
+    'heartbeat-interval': ['heartbeatMicros', 'time'],
+    'election-timeout': ['electionMicros', 'time'],
+    'pre-vote': ['preVote', 'switch'],
+    'snapshot-count': ['snapshotCount', 'number'],
+    'experimental-snapshot-catchup-entries': ['snapshotCatchUpEntries', 'number'],
+    'max-request-bytes': ['maxRequestBytes', 'number'],
+    'max-txn-ops': ['maxTxnOps', 'number'],
+    'quota-backend-bytes': ['quotaBackendBytes', 'number'],
+    'strict-reconfig-check': ['strictReconfigCheck', 'switch'],
+    'experimental-max-learners': ['learnersMax', 'number'],
+  };
 
 /** Fields of its `settings`, by flag. */
 const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Kind]>> = {
@@ -71,7 +78,10 @@ const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Ki
 };
 
 const FIELDS: ReadonlyMap<string, readonly [flag: string, kind: Kind]> = new Map(
-  [...Object.entries(OWN), ...Object.entries(SETTINGS)].map(([flag, [key, kind]]) => [key, [flag, kind]]),
+  [...Object.entries(OWN), ...Object.entries(SETTINGS)].map(([flag, [key, kind]]) => [
+    key,
+    [flag, kind],
+  ]),
 );
 
 /** The words after `play launch --`. */
@@ -92,9 +102,15 @@ function written(kind: Kind, value: Value): string {
   if (typeof value !== 'object') return String(value);
   if ('mode' in value) {
     if (value.mode === 'off') return 'off';
-    return value.mode === 'periodic' ? timeText(value.retentionMicros) : String(value.retentionRevisions);
+    return value.mode === 'periodic'
+      ? timeText(value.retentionMicros)
+      : String(value.retentionRevisions);
   }
-  return value.map((item) => (typeof item === 'string' ? item : `${item.name}=${item.peerUrls.join(`,${item.name}=`)}`)).join(',');
+  return value
+    .map((item) =>
+      typeof item === 'string' ? item : `${item.name}=${item.peerUrls.join(`,${item.name}=`)}`,
+    )
+    .join(',');
 }
 
 export type RecordedLaunch = { readonly type: 'ok'; readonly flags: LaunchFlags } | SyntaxProblem;
@@ -102,7 +118,11 @@ export type RecordedLaunch = { readonly type: 'ok'; readonly flags: LaunchFlags 
 /** Reads {@link recordedLaunchWords}'s words. */
 export function readRecordedLaunch(words: readonly Word[], column: number): RecordedLaunch {
   const [name, ...rest] = words;
-  const problem = (message: string, at: number): SyntaxProblem => ({ type: 'error', message, column: at });
+  const problem = (message: string, at: number): SyntaxProblem => ({
+    type: 'error',
+    message,
+    column: at,
+  });
   if (name === undefined || !/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(name.text))
     return problem("play launch needs a member's name", name?.column ?? column);
   const own: Record<string, Value> = {};
@@ -112,12 +132,20 @@ export function readRecordedLaunch(words: readonly Word[], column: number): Reco
     const isOwn = Object.hasOwn(OWN, flag);
     const field = isOwn ? OWN[flag] : Object.hasOwn(SETTINGS, flag) ? SETTINGS[flag] : undefined;
     if (field === undefined)
-      return problem(`play launch takes --FLAG=VALUE with etcd's flags, not ${JSON.stringify(word.text)}`, word.column);
+      return problem(
+        `play launch takes --FLAG=VALUE with etcd's flags, not ${JSON.stringify(word.text)}`,
+        word.column,
+      );
     const value = readValue(field[1], text);
-    if (value === undefined) return problem(`--${flag}: bad value ${JSON.stringify(text)}`, word.column);
+    if (value === undefined)
+      return problem(`--${flag}: bad value ${JSON.stringify(text)}`, word.column);
     (isOwn ? own : settings)[field[0]] = value;
   }
-  const all = { name: name.text, ...own, ...(Object.keys(settings).length > 0 ? { settings } : {}) };
+  const all = {
+    name: name.text,
+    ...own,
+    ...(Object.keys(settings).length > 0 ? { settings } : {}),
+  };
   return { type: 'ok', flags: all };
 }
 

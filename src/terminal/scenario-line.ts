@@ -17,21 +17,34 @@ export type ScenarioBody =
   /** `input NAME "text\n"`: more input for a background command; `input NAME end` ends it. */
   | { readonly type: 'more-input'; readonly name: string; readonly data: string | undefined }
   /** `name` is that of `&NAME`. `open`: more lines must follow, as after `do`. */
-  | { readonly type: 'command'; readonly name: string | undefined; readonly line: string; readonly open: boolean };
+  | {
+      readonly type: 'command';
+      readonly name: string | undefined;
+      readonly line: string;
+      readonly open: boolean;
+    };
 
 /** `atMicros` is the virtual time of `@1500ms`. */
-export type ScenarioLine = { readonly type: 'line'; readonly atMicros: number | undefined; readonly body: ScenarioBody } | SyntaxProblem;
+export type ScenarioLine =
+  | { readonly type: 'line'; readonly atMicros: number | undefined; readonly body: ScenarioBody }
+  | SyntaxProblem;
 
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
 /** Reads a line; columns of problems count in the whole line. */
 export function parseScenarioLine(text: string): ScenarioLine {
   const input = /^<(?: (.*))?$/s.exec(text);
-  if (input !== null) return { type: 'line', atMicros: undefined, body: { type: 'input', data: `${input[1] ?? ''}\n` } };
+  if (input !== null)
+    return {
+      type: 'line',
+      atMicros: undefined,
+      body: { type: 'input', data: `${input[1] ?? ''}\n` },
+    };
   const time = /^(\s*)@(\S*)\s*/.exec(text);
   if (time === null) return withBody(text, 0, undefined);
   const at = parseMicros(time[2] ?? '');
-  if (at.type === 'error') return { type: 'error', message: at.message, column: (time[1] ?? '').length + 1 };
+  if (at.type === 'error')
+    return { type: 'error', message: at.message, column: (time[1] ?? '').length + 1 };
   if (text.slice(time[0].length).trim() === '')
     return { type: 'error', message: 'a command must follow the time', column: text.length + 1 };
   return withBody(text.slice(time[0].length), time[0].length, at.micros);
@@ -48,7 +61,11 @@ function parseBody(text: string): ScenarioBody | SyntaxProblem {
   if (trimmed === '' || trimmed.startsWith('#')) return { type: 'blank' };
   const indent = text.length - text.trimStart().length;
   const [keyword = '', ...words] = trimmed.split(/\s+/);
-  const problem = (message: string): SyntaxProblem => ({ type: 'error', message, column: indent + 1 });
+  const problem = (message: string): SyntaxProblem => ({
+    type: 'error',
+    message,
+    column: indent + 1,
+  });
   switch (keyword) {
     case 'expect': {
       const wanted = trimmed.slice(keyword.length).trim();
@@ -65,7 +82,8 @@ function parseBody(text: string): ScenarioBody | SyntaxProblem {
     case 'signal': {
       const [name = '', signal = ''] = words;
       const known = signal === 'INT' || signal === 'TERM' || signal === 'KILL' ? signal : undefined;
-      if (words.length !== 2 || !NAME.test(name) || known === undefined) return problem('signal needs a name and INT, TERM or KILL');
+      if (words.length !== 2 || !NAME.test(name) || known === undefined)
+        return problem('signal needs a name and INT, TERM or KILL');
       return { type: 'signal', name, signal: known };
     }
     case 'input':
@@ -93,11 +111,17 @@ function parseNamed(text: string): ScenarioBody | SyntaxProblem {
   const named = /^(\s*)&(\S*)(\s*)/.exec(text);
   const name = named?.[2];
   if (name !== undefined && !NAME.test(name))
-    return { type: 'error', message: `bad name &${name}: letters, digits, - and _`, column: (named?.[1] ?? '').length + 1 };
+    return {
+      type: 'error',
+      message: `bad name &${name}: letters, digits, - and _`,
+      column: (named?.[1] ?? '').length + 1,
+    };
   const skipped = named?.[0].length ?? 0;
   const line = text.slice(skipped).trim();
   if (line === '')
-    return name === undefined ? { type: 'blank' } : { type: 'error', message: 'a command must follow the name', column: text.length + 1 };
+    return name === undefined
+      ? { type: 'blank' }
+      : { type: 'error', message: 'a command must follow the name', column: text.length + 1 };
   const play = playWords(line);
   if (play !== undefined)
     return name === undefined
@@ -107,14 +131,26 @@ function parseNamed(text: string): ScenarioBody | SyntaxProblem {
 }
 
 /** @param offset of the line in the whole */
-function checked(line: string, name: string | undefined, offset: number): ScenarioBody | SyntaxProblem {
+function checked(
+  line: string,
+  name: string | undefined,
+  offset: number,
+): ScenarioBody | SyntaxProblem {
   const parsed = parseShell(line);
   if (parsed.type === 'error') return { ...parsed, column: parsed.column + offset };
   if (parsed.type === 'incomplete') return { type: 'command', name, line, open: true };
   const { commands } = parsed.script;
   if (commands.some((statement) => statement.background === true))
-    return { type: 'error', message: 'a command in the background needs a name: &NAME LINE', column: offset + 1 };
+    return {
+      type: 'error',
+      message: 'a command in the background needs a name: &NAME LINE',
+      column: offset + 1,
+    };
   if (name !== undefined && (commands.length !== 1 || commands[0]?.command.type !== 'Command'))
-    return { type: 'error', message: 'only one program runs in the background', column: offset + 1 };
+    return {
+      type: 'error',
+      message: 'only one program runs in the background',
+      column: offset + 1,
+    };
   return { type: 'command', name, line, open: false };
 }

@@ -11,10 +11,12 @@ it('every command has a line of a script that is read back as the same command, 
   fc.assert(
     fc.property(anySimCommand, (given) => {
       const line = parseScenarioLine(`@1500001us ${scriptLine(given)}`);
-      if (line.type !== 'line' || line.body.type !== 'command') throw new Error(`no command: ${scriptLine(given)}`);
+      if (line.type !== 'line' || line.body.type !== 'command')
+        throw new Error(`no command: ${scriptLine(given)}`);
       expect(line.atMicros).toBe(1_500_001);
       const words = playWords(line.body.line);
-      if (words === undefined || 'type' in words) throw new Error(`no play line: ${scriptLine(given)}`);
+      if (words === undefined || 'type' in words)
+        throw new Error(`no play line: ${scriptLine(given)}`);
       const read = parsePlay(words);
       expect(read).toEqual({ type: 'ok', command: { type: 'world', command: given } });
     }),

@@ -13,7 +13,14 @@ const COMMANDS: readonly SimCommand[] = [
   {
     type: 'start-member',
     node: 'etcd-1',
-    changes: { forceNewCluster: true, snapshotCount: 10, heartbeatMicros: 50_000, electionMicros: 500_000, preVote: false, maxTxnOps: 5 },
+    changes: {
+      forceNewCluster: true,
+      snapshotCount: 10,
+      heartbeatMicros: 50_000,
+      electionMicros: 500_000,
+      preVote: false,
+      maxTxnOps: 5,
+    },
   },
   { type: 'freeze', nodes: ['followers'] },
   { type: 'thaw', nodes: ['etcd-3'] },
@@ -28,11 +35,24 @@ const COMMANDS: readonly SimCommand[] = [
     from: 'etcd-1',
     to: 'etcd-2',
     both: true,
-    settings: { latency: { minMicros: 50_000, maxMicros: 80_000 }, loss: 0.1, duplicate: 0.05, reorder: 0.125 },
+    settings: {
+      latency: { minMicros: 50_000, maxMicros: 80_000 },
+      loss: 0.1,
+      duplicate: 0.05,
+      reorder: 0.125,
+    },
   },
-  { type: 'disk', nodes: ['leader'], settings: { walLatency: { minMicros: 20_000, maxMicros: 20_000 } } },
+  {
+    type: 'disk',
+    nodes: ['leader'],
+    settings: { walLatency: { minMicros: 20_000, maxMicros: 20_000 } },
+  },
   { type: 'disk', nodes: ['2'], settings: { corrupt: 'random', corruptFile: 'snap' } },
-  { type: 'disk', nodes: ['2'], settings: { corrupt: 7, corruptFile: 'wal/0000000000000000-0000000000000000.wal' } },
+  {
+    type: 'disk',
+    nodes: ['2'],
+    settings: { corrupt: 7, corruptFile: 'wal/0000000000000000-0000000000000000.wal' },
+  },
   { type: 'clock', nodes: ['etcd-1'], rate: 1.2 },
   { type: 'crash', nodes: ['etcd-1', 'leader'] },
 ];
@@ -63,10 +83,17 @@ describe('the line of a command', () => {
     const parsed = parseShell(simCommandLine(start) ?? '');
     const [command] = parsed.type === 'ok' ? parsed.script.commands.map((s) => s.command) : [];
     if (command?.type !== 'Command') throw new Error('not one command');
-    expect([command.name?.value, ...command.args.map((a) => (a.type === 'Word' ? a.value : a.text))]).toEqual(start.argv);
-    expect(command.prefix.map((p) => (p.type === 'Assignment' ? p.text : p.type))).toEqual(['ETCDCTL_API=3']);
+    expect([
+      command.name?.value,
+      ...command.args.map((a) => (a.type === 'Word' ? a.value : a.text)),
+    ]).toEqual(start.argv);
+    expect(command.prefix.map((p) => (p.type === 'Assignment' ? p.text : p.type))).toEqual([
+      'ETCDCTL_API=3',
+    ]);
     expect(simCommandLine({ type: 'signal', process: 'main/1', signal: 'INT' })).toBeUndefined();
-    expect(simCommandLine({ type: 'stdin', process: 'main/1', data: 'x', end: false })).toBeUndefined();
+    expect(
+      simCommandLine({ type: 'stdin', process: 'main/1', data: 'x', end: false }),
+    ).toBeUndefined();
   });
 
   it("is etcd's own for a launch", () => {
@@ -78,7 +105,10 @@ describe('the line of a command', () => {
       initialClusterState: 'existing',
       forceNewCluster: true,
       heartbeatMicros: 50_000,
-      settings: { autoCompaction: { mode: 'periodic', retentionMicros: 1_500_000 }, leaseCheckpoint: true },
+      settings: {
+        autoCompaction: { mode: 'periodic', retentionMicros: 1_500_000 },
+        leaseCheckpoint: true,
+      },
     } as const;
     expect(simCommandLine({ type: 'launch', flags })).toBe(
       'etcd --name m4 --data-dir m4.etcd --initial-advertise-peer-urls http://127.0.0.1:2680 --initial-cluster m4=http://127.0.0.1:2680 ' +

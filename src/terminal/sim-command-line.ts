@@ -71,7 +71,10 @@ export function simCommandLine(command: SimCommand): string | undefined {
     case 'client':
       return `play client ${command.client} --retry ${command.retry}`;
     case 'start':
-      return quoteWords([...Object.entries(command.env).map(([name, value]) => `${name}=${value}`), ...command.argv]);
+      return quoteWords([
+        ...Object.entries(command.env).map(([name, value]) => `${name}=${value}`),
+        ...command.argv,
+      ]);
     case 'message':
       return `play message ${command.event} --${command.action}${command.action === 'delay' ? ` ${time(command.delayMicros)}` : ''}`;
     case 'decide':
@@ -84,12 +87,19 @@ export function simCommandLine(command: SimCommand): string | undefined {
   }
 }
 
-function fileLine({ action, path, text, base64 }: Extract<SimCommand, { readonly type: 'file' }>): string {
+function fileLine({
+  action,
+  path,
+  text,
+  base64,
+}: Extract<SimCommand, { readonly type: 'file' }>): string {
   switch (action) {
     case 'write':
     case 'append': {
       const to = `${action === 'write' ? '>' : '>>'} ${quoteWords([path])}`;
-      return base64 ? `echo ${quoteWords([text])} | base64 -d ${to}` : `printf %s ${quoteWords([text])} ${to}`;
+      return base64
+        ? `echo ${quoteWords([text])} | base64 -d ${to}`
+        : `printf %s ${quoteWords([text])} ${to}`;
     }
     case 'remove':
       return `rm -r ${quoteWords([path])}`;
@@ -100,49 +110,73 @@ function fileLine({ action, path, text, base64 }: Extract<SimCommand, { readonly
   }
 }
 
-function startLine({ node, changes }: Extract<SimCommand, { readonly type: 'start-member' }>): string {
+function startLine({
+  node,
+  changes,
+}: Extract<SimCommand, { readonly type: 'start-member' }>): string {
   const flags: string[] = [];
-  if (changes.forceNewCluster !== undefined) flags.push(`--force-new-cluster${changes.forceNewCluster ? '' : '=false'}`);
+  if (changes.forceNewCluster !== undefined)
+    flags.push(`--force-new-cluster${changes.forceNewCluster ? '' : '=false'}`);
   if (changes.snapshotCount !== undefined) flags.push(`--snapshot-count ${changes.snapshotCount}`);
-  if (changes.snapshotCatchUpEntries !== undefined) flags.push(`--catch-up-entries ${changes.snapshotCatchUpEntries}`);
-  if (changes.heartbeatMicros !== undefined) flags.push(`--heartbeat ${time(changes.heartbeatMicros)}`);
-  if (changes.electionMicros !== undefined) flags.push(`--election-timeout ${time(changes.electionMicros)}`);
+  if (changes.snapshotCatchUpEntries !== undefined)
+    flags.push(`--catch-up-entries ${changes.snapshotCatchUpEntries}`);
+  if (changes.heartbeatMicros !== undefined)
+    flags.push(`--heartbeat ${time(changes.heartbeatMicros)}`);
+  if (changes.electionMicros !== undefined)
+    flags.push(`--election-timeout ${time(changes.electionMicros)}`);
   if (changes.preVote !== undefined) flags.push(`--prevote=${changes.preVote}`);
-  if (changes.quotaBackendBytes !== undefined) flags.push(`--quota-backend-bytes ${changes.quotaBackendBytes}`);
+  if (changes.quotaBackendBytes !== undefined)
+    flags.push(`--quota-backend-bytes ${changes.quotaBackendBytes}`);
   if (changes.maxTxnOps !== undefined) flags.push(`--max-txn-ops ${changes.maxTxnOps}`);
-  if (changes.maxRequestBytes !== undefined) flags.push(`--max-request-bytes ${changes.maxRequestBytes}`);
-  if (changes.strictReconfigCheck !== undefined) flags.push(`--strict-reconfig-check=${changes.strictReconfigCheck}`);
+  if (changes.maxRequestBytes !== undefined)
+    flags.push(`--max-request-bytes ${changes.maxRequestBytes}`);
+  if (changes.strictReconfigCheck !== undefined)
+    flags.push(`--strict-reconfig-check=${changes.strictReconfigCheck}`);
   return [`play start ${node}`, ...flags].join(' ');
 }
 
 const flagOf = (name: string, on: boolean): string => (on ? `--${name}` : `--${name}=false`);
 
-function clockLine({ nodes, rate, jumpMicros }: Extract<SimCommand, { readonly type: 'clock' }>): string {
+function clockLine({
+  nodes,
+  rate,
+  jumpMicros,
+}: Extract<SimCommand, { readonly type: 'clock' }>): string {
   const flags: string[] = [];
   if (rate !== undefined) flags.push(`--rate ${rate}`);
-  if (jumpMicros !== undefined) flags.push(`--jump=${jumpMicros < 0 ? '-' : ''}${time(Math.abs(jumpMicros))}`);
+  if (jumpMicros !== undefined)
+    flags.push(`--jump=${jumpMicros < 0 ? '-' : ''}${time(Math.abs(jumpMicros))}`);
   return [`play clock ${nodes.join(' ')}`, ...flags].join(' ');
 }
 
-function linkLine({ from, to, both, settings }: Extract<SimCommand, { readonly type: 'link' }>): string {
+function linkLine({
+  from,
+  to,
+  both,
+  settings,
+}: Extract<SimCommand, { readonly type: 'link' }>): string {
   const flags: string[] = [];
   if (settings.cut !== undefined) flags.push(flagOf('cut', settings.cut));
   if (settings.latency !== undefined) flags.push(`--latency ${rangeText(settings.latency)}`);
   if (settings.loss !== undefined) flags.push(`--loss ${percent(settings.loss)}`);
   if (settings.duplicate !== undefined) flags.push(`--duplicate ${percent(settings.duplicate)}`);
   if (settings.reorder !== undefined) flags.push(`--reorder ${percent(settings.reorder)}`);
-  if (settings.bandwidth !== undefined) flags.push(`--bandwidth ${settings.bandwidth === 0 ? 'off' : `${settings.bandwidth}B`}`);
+  if (settings.bandwidth !== undefined)
+    flags.push(`--bandwidth ${settings.bandwidth === 0 ? 'off' : `${settings.bandwidth}B`}`);
   return [`play link ${from} ${both ? '<>' : '>'} ${to}`, ...flags].join(' ');
 }
 
 function diskLine({ nodes, settings }: Extract<SimCommand, { readonly type: 'disk' }>): string {
   const flags: string[] = [];
   if (settings.walLatency !== undefined) flags.push(`--latency ${rangeText(settings.walLatency)}`);
-  if (settings.backendLatency !== undefined) flags.push(`--backend-latency ${rangeText(settings.backendLatency)}`);
+  if (settings.backendLatency !== undefined)
+    flags.push(`--backend-latency ${rangeText(settings.backendLatency)}`);
   if (settings.full !== undefined) flags.push(flagOf('full', settings.full));
   if (settings.failFsync !== undefined) flags.push(flagOf('fail-fsync', settings.failFsync));
-  if (settings.tear !== undefined) flags.push(`--tear ${settings.tear === false ? 'off' : settings.tear}`);
-  if (settings.corrupt !== undefined) flags.push(settings.corrupt === 'random' ? '--corrupt' : `--corrupt=${settings.corrupt}`);
+  if (settings.tear !== undefined)
+    flags.push(`--tear ${settings.tear === false ? 'off' : settings.tear}`);
+  if (settings.corrupt !== undefined)
+    flags.push(settings.corrupt === 'random' ? '--corrupt' : `--corrupt=${settings.corrupt}`);
   if (settings.corruptFile !== undefined) flags.push(`--file ${settings.corruptFile}`);
   return [`play disk ${nodes.join(' ')}`, ...flags].join(' ');
 }

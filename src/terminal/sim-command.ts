@@ -108,15 +108,30 @@ export type SimCommand =
    */
   | { readonly type: 'heal'; readonly all?: true }
   /** One direction, or `both`. Ends may be members or clients. */
-  | { readonly type: 'link'; readonly from: NodeRef; readonly to: NodeRef; readonly both: boolean; readonly settings: LinkSettings }
+  | {
+      readonly type: 'link';
+      readonly from: NodeRef;
+      readonly to: NodeRef;
+      readonly both: boolean;
+      readonly settings: LinkSettings;
+    }
   | { readonly type: 'disk'; readonly nodes: readonly NodeRef[]; readonly settings: DiskSettings }
   /**
    * Of members or clients. `rate`: of all that they time. `jumpMicros`: by how much the time of day that they tell
    * moves, back if negative.
    */
-  | { readonly type: 'clock'; readonly nodes: readonly NodeRef[]; readonly rate?: number; readonly jumpMicros?: number }
+  | {
+      readonly type: 'clock';
+      readonly nodes: readonly NodeRef[];
+      readonly rate?: number;
+      readonly jumpMicros?: number;
+    }
   /** Election timers begin anew: `align` to fire together, `spread` as far apart as the timeout allows. */
-  | { readonly type: 'timers'; readonly nodes: readonly NodeRef[]; readonly mode: 'align' | 'spread' }
+  | {
+      readonly type: 'timers';
+      readonly nodes: readonly NodeRef[];
+      readonly mode: 'align' | 'spread';
+    }
   /** How a client goes about requests that got no answer. The client of that name is made when needed. */
   | { readonly type: 'client'; readonly client: string; readonly retry: RetryPolicy }
   /** An election timeout now. `stepDown`: one in which a leader heard from nobody; it changes nothing for others. */
@@ -134,7 +149,12 @@ export type SimCommand =
       readonly stdin: string | undefined;
       readonly columns: number;
     }
-  | { readonly type: 'stdin'; readonly process: string; readonly data: string; readonly end: boolean }
+  | {
+      readonly type: 'stdin';
+      readonly process: string;
+      readonly data: string;
+      readonly end: boolean;
+    }
   /** `KILL` ends a process without asking it. */
   | { readonly type: 'signal'; readonly process: string; readonly signal: 'INT' | 'TERM' | 'KILL' }
   /**
@@ -160,7 +180,12 @@ export type SimCommand =
   /**
    * A person decides what a member does with a message that is on its way to it, named like that. `index`: of `commit`.
    */
-  | { readonly type: 'decide'; readonly event: number; readonly does: DecisionName; readonly index?: number };
+  | {
+      readonly type: 'decide';
+      readonly event: number;
+      readonly does: DecisionName;
+      readonly index?: number;
+    };
 
 /** What `play certs` is to make. */
 export interface CertsSettings {

@@ -9,7 +9,9 @@ const INSTALL = ['install', '-y', '--no-install-recommends'];
  */
 export async function installPackages(machine, packages) {
   for (const args of [['update'], [...INSTALL, ...packages]]) {
-    await (machine.isRoot ? machine.run('apt-get', args) : machine.run('sudo', ['apt-get', ...args]));
+    await (machine.isRoot
+      ? machine.run('apt-get', args)
+      : machine.run('sudo', ['apt-get', ...args]));
   }
 }
 

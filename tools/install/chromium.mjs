@@ -31,14 +31,23 @@ const PACKAGES = { debian: 'chromium-headless-shell', ubuntu: 'chromium-browser'
 /** @param {Machine} machine */
 function installLocations({ platform, env }) {
   if (platform === 'win32') {
-    const roots = [env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']].filter((root) => root !== undefined);
+    const roots = [env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']].filter(
+      (root) => root !== undefined,
+    );
     return WINDOWS_PROGRAMS.flatMap((program) => roots.map((root) => win32.join(root, program)));
   }
-  const folders = [...new Set([...(env['PATH'] ?? '').split(':'), '/usr/bin'])].filter((folder) => folder.startsWith('/'));
-  const onPath = UNIX_PROGRAMS.flatMap((program) => folders.map((folder) => posix.join(folder, program)));
+  const folders = [...new Set([...(env['PATH'] ?? '').split(':'), '/usr/bin'])].filter((folder) =>
+    folder.startsWith('/'),
+  );
+  const onPath = UNIX_PROGRAMS.flatMap((program) =>
+    folders.map((folder) => posix.join(folder, program)),
+  );
   if (platform !== 'darwin') return [...onPath, '/opt/google/chrome/chrome'];
   const roots = ['/Applications', `${env['HOME']}/Applications`];
-  return [...MAC_APPS.flatMap((app) => roots.map((root) => `${root}/${app}.app/Contents/MacOS/${app}`)), ...onPath];
+  return [
+    ...MAC_APPS.flatMap((app) => roots.map((root) => `${root}/${app}.app/Contents/MacOS/${app}`)),
+    ...onPath,
+  ];
 }
 
 /** On Linux, a browser may lack its system libraries or be only a stub for a snap. @param {Machine} machine */
@@ -60,7 +69,10 @@ async function isUsable(machine, path) {
 export async function findChromium(machine = thisMachine) {
   const chosen = machine.env['CHROMIUM_PATH'];
   if (chosen !== undefined && chosen !== '') {
-    if (!machine.exists(chosen)) throw new Error(`CHROMIUM_PATH is set to ${chosen}, which does not exist. Correct it or unset it.`);
+    if (!machine.exists(chosen))
+      throw new Error(
+        `CHROMIUM_PATH is set to ${chosen}, which does not exist. Correct it or unset it.`,
+      );
     return chosen;
   }
   for (const path of installLocations(machine)) if (await isUsable(machine, path)) return path;
@@ -77,7 +89,10 @@ async function* installMethods(machine) {
   ];
   const name = PACKAGES[machine.distribution];
   if (!machine.isRoot || name === undefined) return;
-  yield [`Installing the system package ${name} with apt-get…`, () => installPackages(machine, [name])];
+  yield [
+    `Installing the system package ${name} with apt-get…`,
+    () => installPackages(machine, [name]),
+  ];
   // Ubuntu's package is a snap, which does not run in a container. There, the download only lacks its libraries.
   if (machine.exists(download)) {
     yield [
@@ -104,5 +119,7 @@ export async function ensureChromium(machine = thisMachine) {
   }
   const name = PACKAGES[machine.distribution];
   const example = name === undefined ? '' : ` (${installCommand([name])})`;
-  throw new Error(`No working browser was found. Install Chrome, Edge or Chromium${example}, or set CHROMIUM_PATH to its executable.`);
+  throw new Error(
+    `No working browser was found. Install Chrome, Edge or Chromium${example}, or set CHROMIUM_PATH to its executable.`,
+  );
 }

@@ -14,12 +14,24 @@ const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 export const ETCD_RELEASES = [
   { version: '3.4.23', suite: 'bookworm' },
   { version: '3.5.16', suite: 'trixie' },
-].map(({ version, suite }) => ({ version, suite, folder: join(ROOT, 'node_modules', '.cache', `etcd-${version}`) }));
+].map(({ version, suite }) => ({
+  version,
+  suite,
+  folder: join(ROOT, 'node_modules', '.cache', `etcd-${version}`),
+}));
 
 /** Returns the Debian mirror that apt is configured to use. @param {Machine} machine */
 async function findMirror(machine) {
-  const targets = await machine.run('apt-get', ['indextargets', '--no-release-info', '--format', '$(REPO_URI) $(RELEASE)']);
-  const uris = Array.from(targets.matchAll(/^(\S+) (?:bookworm|trixie|(?:old)?stable)$/gm), ([, uri]) => uri);
+  const targets = await machine.run('apt-get', [
+    'indextargets',
+    '--no-release-info',
+    '--format',
+    '$(REPO_URI) $(RELEASE)',
+  ]);
+  const uris = Array.from(
+    targets.matchAll(/^(\S+) (?:bookworm|trixie|(?:old)?stable)$/gm),
+    ([, uri]) => uri,
+  );
   // Other vendors name their suites after Debian's too.
   const mirror = uris.find((uri) => new URL(uri).pathname === '/debian/') ?? uris[0];
   if (mirror === undefined) throw new Error('apt has no Debian mirror');
@@ -39,10 +51,14 @@ export async function unpackEtcd(machine, { suite, folder }) {
   }).map(([name, value]) => `--option=${name}=${value}`);
   try {
     mkdirSync(join(work, 'lists', 'partial'), { recursive: true });
-    writeFileSync(join(work, 'sources.list'), `deb [signed-by=${KEYRING} target=Packages] ${await findMirror(machine)} ${suite} main\n`);
+    writeFileSync(
+      join(work, 'sources.list'),
+      `deb [signed-by=${KEYRING} target=Packages] ${await findMirror(machine)} ${suite} main\n`,
+    );
     await machine.run('apt-get', [...options, '--error-on=any', 'update']);
     await machine.run('apt-get', [...options, 'download', 'etcd-server', 'etcd-client'], work);
-    for (const file of readdirSync(work).filter((name) => name.endsWith('.deb'))) await machine.run('dpkg', ['-x', file, 'files'], work);
+    for (const file of readdirSync(work).filter((name) => name.endsWith('.deb')))
+      await machine.run('dpkg', ['-x', file, 'files'], work);
     renameSync(join(work, 'files'), folder);
   } finally {
     rmSync(work, { recursive: true, force: true });

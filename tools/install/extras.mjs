@@ -29,7 +29,9 @@ function planForDebian(machine, needs) {
     install: () => installPackages(machine, packages),
     packages,
   };
-  const releases = needs.includes('etcd') ? ETCD_RELEASES.filter(({ folder }) => !machine.exists(folder)) : [];
+  const releases = needs.includes('etcd')
+    ? ETCD_RELEASES.filter(({ folder }) => !machine.exists(folder))
+    : [];
   return [
     ...(packages.length > 0 ? [system] : []),
     ...releases.map((release) => ({
@@ -45,7 +47,10 @@ async function planForOtherSystems(machine, needs) {
   for (const name of ['firefox', 'webkit'].filter((browser) => needs.includes(browser))) {
     const path = await machine.playwrightPath(name);
     if (machine.exists(path)) continue;
-    plan.push({ description: `Playwright's ${name}, downloaded to ${path}`, install: () => runPlaywright(machine, ['install', name]) });
+    plan.push({
+      description: `Playwright's ${name}, downloaded to ${path}`,
+      install: () => runPlaywright(machine, ['install', name]),
+    });
   }
   return plan;
 }
@@ -57,12 +62,27 @@ async function planForOtherSystems(machine, needs) {
  * @returns {Promise<Installation[]>} the installations that may proceed
  */
 export async function planExtras(machine, needs) {
-  const plan = machine.distribution === 'debian' ? planForDebian(machine, needs) : await planForOtherSystems(machine, needs);
+  const plan =
+    machine.distribution === 'debian'
+      ? planForDebian(machine, needs)
+      : await planForOtherSystems(machine, needs);
   if (plan.length === 0) return plan;
-  machine.log(['The full test run needs to install:', ...plan.map(({ description }) => `  - ${description}`)].join('\n'));
+  machine.log(
+    [
+      'The full test run needs to install:',
+      ...plan.map(({ description }) => `  - ${description}`),
+    ].join('\n'),
+  );
   const system = plan.find(({ packages }) => packages !== undefined);
-  if (system === undefined || machine.isRoot || (await machine.confirm('Install the system packages with sudo?'))) return plan;
-  machine.log(`Not installing system packages, so some tests will be skipped. To install them, run:\n  ${installCommand(system.packages)}`);
+  if (
+    system === undefined ||
+    machine.isRoot ||
+    (await machine.confirm('Install the system packages with sudo?'))
+  )
+    return plan;
+  machine.log(
+    `Not installing system packages, so some tests will be skipped. To install them, run:\n  ${installCommand(system.packages)}`,
+  );
   return plan.filter((installation) => installation !== system);
 }
 
@@ -74,6 +94,8 @@ export async function planExtras(machine, needs) {
 export async function installExtras(machine, plan) {
   // One at a time: in container images, `apt-get update` deletes the packages that another apt has just downloaded.
   for (const { description, install } of plan) {
-    await install().catch((error) => machine.log(`Could not install ${description}\n${describeFailure(error)}`));
+    await install().catch((error) =>
+      machine.log(`Could not install ${description}\n${describeFailure(error)}`),
+    );
   }
 }

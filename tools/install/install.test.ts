@@ -19,14 +19,22 @@ interface Setup {
 }
 
 /** A machine that records its messages, questions and installation commands in order. */
-function fakeMachine({ files = [], broken = [], canDownload = false, agrees = false, ...system }: Setup) {
+function fakeMachine({
+  files = [],
+  broken = [],
+  canDownload = false,
+  agrees = false,
+  ...system
+}: Setup) {
   const present = new Set(files);
   const failing = new Set(broken);
   const events: string[] = [];
   const execute = (command: string, args: string[]): void => {
     if (failing.has(command)) throw new Error('cannot open shared object file');
     if (args[0] === '--version') return;
-    const line = (command === process.execPath ? ['playwright', ...args.slice(1)] : [command, ...args]).join(' ');
+    const line = (
+      command === process.execPath ? ['playwright', ...args.slice(1)] : [command, ...args]
+    ).join(' ');
     events.push(`run: ${line}`);
     if (line.startsWith('playwright install ')) {
       if (!canDownload) throw new Error('Download failed');
@@ -50,7 +58,12 @@ function fakeMachine({ files = [], broken = [], canDownload = false, agrees = fa
     confirm: (question: string) => Promise.resolve(events.push(`ask: ${question}`) > 0 && agrees),
     log: (message: string) => void events.push(`log: ${message}`),
   };
-  return { machine, events, commands: () => events.filter((event) => event.startsWith('run: ')).map((event) => event.slice(5)) };
+  return {
+    machine,
+    events,
+    commands: () =>
+      events.filter((event) => event.startsWith('run: ')).map((event) => event.slice(5)),
+  };
 }
 
 describe('getting a browser', () => {
@@ -58,8 +71,16 @@ describe('getting a browser', () => {
     ['linux', { PATH: '/opt/bin:/bin' }, '/opt/bin/microsoft-edge'],
     ['linux', {}, '/usr/bin/google-chrome'],
     ['linux', {}, DOWNLOAD],
-    ['darwin', { HOME: '/Users/a' }, '/Users/a/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
-    ['win32', { 'PROGRAMFILES(X86)': 'D:\\Programs' }, 'D:\\Programs\\Microsoft\\Edge\\Application\\msedge.exe'],
+    [
+      'darwin',
+      { HOME: '/Users/a' },
+      '/Users/a/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+    ],
+    [
+      'win32',
+      { 'PROGRAMFILES(X86)': 'D:\\Programs' },
+      'D:\\Programs\\Microsoft\\Edge\\Application\\msedge.exe',
+    ],
   ])('installs nothing on %s with %j when %s exists', async (platform, env, path) => {
     const { machine, events } = fakeMachine({ platform, env, isRoot: true, files: [path] });
     expect(await ensureChromium(machine)).toBe(path);
@@ -68,13 +89,19 @@ describe('getting a browser', () => {
 
   it('prefers CHROMIUM_PATH, and rejects one that does not exist', async () => {
     const env = { CHROMIUM_PATH: '/my/chrome' };
-    expect(await findChromium(fakeMachine({ env, files: [SHELL, '/my/chrome'] }).machine)).toBe('/my/chrome');
-    await expect(findChromium(fakeMachine({ env, files: [SHELL] }).machine)).rejects.toThrow('/my/chrome, which does not exist');
+    expect(await findChromium(fakeMachine({ env, files: [SHELL, '/my/chrome'] }).machine)).toBe(
+      '/my/chrome',
+    );
+    await expect(findChromium(fakeMachine({ env, files: [SHELL] }).machine)).rejects.toThrow(
+      '/my/chrome, which does not exist',
+    );
   });
 
   it('ignores a browser that does not start', async () => {
     const stub = '/usr/bin/chromium-browser';
-    expect(await findChromium(fakeMachine({ files: [stub], broken: [stub] }).machine)).toBeUndefined();
+    expect(
+      await findChromium(fakeMachine({ files: [stub], broken: [stub] }).machine),
+    ).toBeUndefined();
   });
 
   it('prefers a download to a system package, even as root', async () => {
@@ -94,7 +121,12 @@ describe('getting a browser', () => {
   });
 
   it("installs the download's libraries as a last resort in an Ubuntu container", async () => {
-    const { machine, commands } = fakeMachine({ distribution: 'ubuntu', isRoot: true, canDownload: true, broken: [DOWNLOAD] });
+    const { machine, commands } = fakeMachine({
+      distribution: 'ubuntu',
+      isRoot: true,
+      canDownload: true,
+      broken: [DOWNLOAD],
+    });
     expect(await ensureChromium(machine)).toBe(DOWNLOAD);
     expect(commands().at(-1)).toBe('playwright install-deps chromium');
   });
@@ -110,7 +142,8 @@ describe('getting a browser', () => {
 });
 
 describe('installing the programs for --all', () => {
-  const LIST = 'log: The full test run needs to install:\n  - system packages, with apt-get: firefox-esr, xvfb';
+  const LIST =
+    'log: The full test run needs to install:\n  - system packages, with apt-get: firefox-esr, xvfb';
   const INSTALL = 'apt-get install -y --no-install-recommends firefox-esr xvfb';
   async function install(setup: Setup) {
     const fake = fakeMachine({ files: ['/usr/bin/WebKitWebDriver'], ...setup });
@@ -119,12 +152,21 @@ describe('installing the programs for --all', () => {
   }
 
   it('lists the missing packages before installing them as root', async () => {
-    expect((await install({ isRoot: true })).events).toEqual([LIST, 'run: apt-get update', `run: ${INSTALL}`]);
+    expect((await install({ isRoot: true })).events).toEqual([
+      LIST,
+      'run: apt-get update',
+      `run: ${INSTALL}`,
+    ]);
   });
 
   it('uses sudo after the user agrees', async () => {
     const { events } = await install({ agrees: true });
-    expect(events).toEqual([LIST, 'ask: Install the system packages with sudo?', 'run: sudo apt-get update', `run: sudo ${INSTALL}`]);
+    expect(events).toEqual([
+      LIST,
+      'ask: Install the system packages with sudo?',
+      'run: sudo apt-get update',
+      `run: sudo ${INSTALL}`,
+    ]);
   });
 
   it('prints the command and runs nothing without consent', async () => {
@@ -140,7 +182,9 @@ describe('installing the programs for --all', () => {
   });
 
   it('unpacks only the missing etcd releases, without asking for sudo', async () => {
-    const { machine, events } = fakeMachine({ files: ETCD_RELEASES.slice(0, 1).map(({ folder }) => folder) });
+    const { machine, events } = fakeMachine({
+      files: ETCD_RELEASES.slice(0, 1).map(({ folder }) => folder),
+    });
     const plan = await planExtras(machine, ['etcd']);
     expect(plan.map(({ description }) => description.split(',')[0])).toEqual(['etcd 3.5.16']);
     expect(events).toHaveLength(1);

@@ -22,11 +22,17 @@ import { ROOT } from '../setup.mjs';
 const COMMAND_TIMEOUT_MILLIS = 15 * 60_000;
 
 function readDistribution() {
-  return existsSync('/etc/os-release') ? /^ID="?([\w-]+)/m.exec(readFileSync('/etc/os-release', 'utf8'))?.[1] : undefined;
+  return existsSync('/etc/os-release')
+    ? /^ID="?([\w-]+)/m.exec(readFileSync('/etc/os-release', 'utf8'))?.[1]
+    : undefined;
 }
 
 async function run(command, args, cwd = ROOT) {
-  const { stdout } = await promisify(execFile)(command, args, { cwd, timeout: COMMAND_TIMEOUT_MILLIS, maxBuffer: 64 * 1024 * 1024 });
+  const { stdout } = await promisify(execFile)(command, args, {
+    cwd,
+    timeout: COMMAND_TIMEOUT_MILLIS,
+    maxBuffer: 64 * 1024 * 1024,
+  });
   return stdout;
 }
 
@@ -56,12 +62,17 @@ export const thisMachine = {
 
 /** Runs Playwright's command line. @param {Machine} machine @param {string[]} args */
 export function runPlaywright(machine, args) {
-  return machine.run(process.execPath, [join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js'), ...args]);
+  return machine.run(process.execPath, [
+    join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js'),
+    ...args,
+  ]);
 }
 
 /** Returns the end of a failed command's output, indented, without stack frames. */
 export function describeFailure(error) {
-  const lines = `${error.stdout ?? ''}\n${error.message}`.split('\n').filter((line) => line.trim() !== '' && !/^\s+at /.test(line));
+  const lines = `${error.stdout ?? ''}\n${error.message}`
+    .split('\n')
+    .filter((line) => line.trim() !== '' && !/^\s+at /.test(line));
   return lines
     .slice(-4)
     .map((line) => `    ${line}`)

@@ -17,7 +17,9 @@ const LINES = [...CATALOGS, ...LESSONS, 'docs/README.zh-CN.md'].flatMap((path) =
 );
 
 const linesWith = (pattern: RegExp): readonly string[] =>
-  LINES.filter(({ text }) => pattern.test(text)).map(({ place, text }) => `${place}: ${text.trim()}`);
+  LINES.filter(({ text }) => pattern.test(text)).map(
+    ({ place, text }) => `${place}: ${text.trim()}`,
+  );
 
 /** The word to avoid, and the word to use. */
 const GLOSSARY: readonly (readonly [avoided: RegExp, used: string])[] = [
@@ -54,5 +56,9 @@ it('no space stands between two Chinese characters', () => {
 });
 
 it('no space stands beside a Chinese word that takes the place of a missing name', () => {
-  expect(linesWith(/\p{Script=Han} \$\{[^}]*\?\? '\p{Script=Han}|\?\? '\p{Script=Han}+'\} \p{Script=Han}/u)).toEqual([]);
+  expect(
+    linesWith(
+      /\p{Script=Han} \$\{[^}]*\?\? '\p{Script=Han}|\?\? '\p{Script=Han}+'\} \p{Script=Han}/u,
+    ),
+  ).toEqual([]);
 });

@@ -9,7 +9,10 @@ const ROOT = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
 
 interface TsConfig {
-  readonly compilerOptions?: { readonly lib?: readonly string[]; readonly types?: readonly string[] };
+  readonly compilerOptions?: {
+    readonly lib?: readonly string[];
+    readonly types?: readonly string[];
+  };
   readonly references: readonly { readonly path: string }[];
 }
 
@@ -18,22 +21,25 @@ const referencesOf = (name: string): readonly string[] =>
   tsconfig(`src/${name}/tsconfig.json`).references.map(({ path }) => posix.join(name, path));
 const groupOf = (path: string): string => path.split('/')[0] ?? '';
 
-const FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
+const FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' }).map((path) =>
+  path.replaceAll('\\', '/'),
+);
 
 /** The static imports of each file other than tests. Test helpers are included. */
 const IMPORTS = new Map(
   FILES.filter((path) => /(?<!\.test)\.tsx?$/.test(path)).map((path) => [
     path,
-    [...read(`src/${path}`).matchAll(/^(?:import|} from) [^'\n]*'#([^']+)'/gm)].map((found) => found[1] ?? ''),
+    [...read(`src/${path}`).matchAll(/^(?:import|} from) [^'\n]*'#([^']+)'/gm)].map(
+      (found) => found[1] ?? '',
+    ),
   ]),
 );
 
 /** The groups that each group may import, according to the table in the architecture guide. */
 const GROUPS = new Map(
-  [...read('docs/ARCHITECTURE.md').matchAll(/^\| `([a-z]+)` \| [^|]+ \| ([^|]+) \|$/gm)].map(([, group = '', imports = '']) => [
-    group,
-    imports === 'nothing' ? [] : imports.split(', '),
-  ]),
+  [...read('docs/ARCHITECTURE.md').matchAll(/^\| `([a-z]+)` \| [^|]+ \| ([^|]+) \|$/gm)].map(
+    ([, group = '', imports = '']) => [group, imports === 'nothing' ? [] : imports.split(', ')],
+  ),
 );
 
 function findCycle(graph: ReadonlyMap<string, Iterable<string>>): readonly string[] | undefined {
@@ -78,7 +84,8 @@ describe('imports', () => {
       const folder = subfolderOf(path);
       if (folder === undefined) continue;
       const known = folders.get(folder) ?? new Set<string>();
-      for (const other of imports.map(subfolderOf)) if (other !== undefined && other !== folder) known.add(other);
+      for (const other of imports.map(subfolderOf))
+        if (other !== undefined && other !== folder) known.add(other);
       folders.set(folder, known);
     }
     expect(findCycle(folders)).toBeUndefined();
@@ -89,14 +96,19 @@ describe('the modules', () => {
   it('follow the table of groups in the architecture guide', () => {
     const actual = new Map(MODULES.map((name) => [groupOf(name), new Set<string>()]));
     for (const name of MODULES) {
-      for (const group of referencesOf(name).map(groupOf)) if (group !== groupOf(name)) actual.get(groupOf(name))?.add(group);
+      for (const group of referencesOf(name).map(groupOf))
+        if (group !== groupOf(name)) actual.get(groupOf(name))?.add(group);
     }
-    expect(actual).toEqual(new Map([...GROUPS].map(([group, imports]) => [group, new Set(imports)])));
+    expect(actual).toEqual(
+      new Map([...GROUPS].map(([group, imports]) => [group, new Set(imports)])),
+    );
     expect(findCycle(GROUPS)).toBeUndefined();
   });
 
   it('are all built by tsc -b, before the tests', () => {
-    const projects = FILES.filter((path) => path.endsWith('/tsconfig.json')).map((path) => posix.dirname(path));
+    const projects = FILES.filter((path) => path.endsWith('/tsconfig.json')).map((path) =>
+      posix.dirname(path),
+    );
     expect(MODULES.toSorted()).toEqual(projects.sort());
     expect([...IMPORTS.keys()].filter((path) => moduleOf(path) === undefined)).toEqual([]);
     expect(tsconfig('tsconfig.json').references.at(-1)?.path).toBe('./src/tsconfig.test.json');
@@ -104,7 +116,9 @@ describe('the modules', () => {
 
   it('import only modules that are built earlier', () => {
     for (const [index, name] of MODULES.entries())
-      expect(MODULES.slice(0, index), name).toEqual(expect.arrayContaining([...referencesOf(name)]));
+      expect(MODULES.slice(0, index), name).toEqual(
+        expect.arrayContaining([...referencesOf(name)]),
+      );
   });
 
   it('of the engine compile without DOM or Node types', () => {
@@ -112,7 +126,10 @@ describe('the modules', () => {
       const options = tsconfig(`src/${name}/tsconfig.json`).compilerOptions;
       expect([options?.lib, options?.types], name).toEqual([undefined, undefined]);
     }
-    expect(tsconfig('src/tsconfig.base.json').compilerOptions).toMatchObject({ lib: ['es2023'], types: [] });
+    expect(tsconfig('src/tsconfig.base.json').compilerOptions).toMatchObject({
+      lib: ['es2023'],
+      types: [],
+    });
   });
 
   it('keep the engine out of the UI, and the store out of drawings', () => {
@@ -129,7 +146,8 @@ describe('the modules', () => {
       [...IMPORTS].filter(([path]) => path.includes('/drawing/')),
       'drawings',
     );
-    const isStateful = (path: string): boolean => path.startsWith('web/') && !/\/(?:drawing|i18n)\//.test(path);
+    const isStateful = (path: string): boolean =>
+      path.startsWith('web/') && !/\/(?:drawing|i18n)\//.test(path);
     expect(drawings.filter(([, imports]) => imports.some(isStateful))).toEqual([]);
   });
 });

@@ -8,7 +8,8 @@ const UNKNOWN = '1';
 function initializerOf(node, sourceCode) {
   for (let scope = sourceCode.getScope(node); scope !== null; scope = scope.upper) {
     const definition = scope.set.get(node.name)?.defs[0];
-    if (definition !== undefined) return definition.parent?.kind === 'const' ? definition.node.init : undefined;
+    if (definition !== undefined)
+      return definition.parent?.kind === 'const' ? definition.node.init : undefined;
   }
   return undefined;
 }
@@ -17,7 +18,9 @@ function initializerOf(node, sourceCode) {
 function textOf(node, sourceCode) {
   const evaluate = (part) => textOf(part, sourceCode);
   const join = ({ expressions, quasis }, form) =>
-    quasis.map(({ value }, i) => value[form] + (i < expressions.length ? evaluate(expressions[i]) : '')).join('');
+    quasis
+      .map(({ value }, i) => value[form] + (i < expressions.length ? evaluate(expressions[i]) : ''))
+      .join('');
   switch (node?.type) {
     case 'Literal':
       return node.regex?.pattern ?? String(node.value);
@@ -49,11 +52,17 @@ function describe(report) {
 }
 
 export const linearRegex = {
-  meta: { type: 'problem', messages: { slow: 'This pattern can take {{growth}} time: {{reason}}.' } },
+  meta: {
+    type: 'problem',
+    messages: { slow: 'This pattern can take {{growth}} time: {{reason}}.' },
+  },
   create(context) {
     const check = (node, source, flags) => {
       // A sticky pattern is tried at one position only.
-      const [report] = analyse({ source, flags }, { maxReports: 1, reportTypes: { Move: !flags.includes('y') } }).reports;
+      const [report] = analyse(
+        { source, flags },
+        { maxReports: 1, reportTypes: { Move: !flags.includes('y') } },
+      ).reports;
       if (report === undefined) return;
       const growth = report.exponential ? 'exponential' : 'polynomial';
       context.report({ node, messageId: 'slow', data: { growth, reason: describe(report) } });
@@ -61,10 +70,15 @@ export const linearRegex = {
     const checkConstructor = (node) => {
       if (node.callee.name !== 'RegExp') return;
       const [pattern, flags] = node.arguments;
-      check(node, textOf(pattern, context.sourceCode), textOf(flags, context.sourceCode).replace(UNKNOWN, ''));
+      check(
+        node,
+        textOf(pattern, context.sourceCode),
+        textOf(flags, context.sourceCode).replace(UNKNOWN, ''),
+      );
     };
     return {
-      Literal: (node) => node.regex !== undefined && check(node, node.regex.pattern, node.regex.flags),
+      Literal: (node) =>
+        node.regex !== undefined && check(node, node.regex.pattern, node.regex.flags),
       NewExpression: checkConstructor,
       CallExpression: checkConstructor,
     };

@@ -17,8 +17,16 @@ type Violation = readonly [path: string, code: string, rule: string];
 
 const NONDETERMINISTIC: readonly Violation[] = [
   ['clock.ts', 'export const now = (): number => Date.now();', 'eslint(no-restricted-globals)'],
-  ['nested/dice.ts', 'export const roll = (): number => Math.random();', 'eslint(no-restricted-properties)'],
-  ['locale.ts', 'export const order = (a: string, b: string): number => a.localeCompare(b);', 'eslint(no-restricted-properties)'],
+  [
+    'nested/dice.ts',
+    'export const roll = (): number => Math.random();',
+    'eslint(no-restricted-properties)',
+  ],
+  [
+    'locale.ts',
+    'export const order = (a: string, b: string): number => a.localeCompare(b);',
+    'eslint(no-restricted-properties)',
+  ],
   ['later.ts', 'export async function later(): Promise<void> { await 0; }', 'oxc(no-async-await)'],
 ];
 
@@ -26,39 +34,99 @@ const FORBIDDEN: readonly Violation[] = [
   ...nonEmpty(DETERMINISTIC_MODULES, 'engine modules').flatMap((layer) =>
     NONDETERMINISTIC.map(([file, code, rule]) => [`src/${layer}/${file}`, code, rule] as const),
   ),
-  ['src/web/features/log/drawing/clock.ts', 'export const now = (): number => Date.now();', 'eslint(no-restricted-globals)'],
+  [
+    'src/web/features/log/drawing/clock.ts',
+    'export const now = (): number => Date.now();',
+    'eslint(no-restricted-globals)',
+  ],
   ['src/sim/say.ts', "console.log('x');", 'eslint(no-console)'],
   ['src/etcd/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
-  ['src/etcd/raft/bang.ts', 'export const first = (a: number[]): number => a[0]!;', 'typescript(no-non-null-assertion)'],
-  ['src/etcd/raft/cast.ts', 'export const x = (y: unknown): string => y as string;', 'playground(reasoned-assertion)'],
+  [
+    'src/etcd/raft/bang.ts',
+    'export const first = (a: number[]): number => a[0]!;',
+    'typescript(no-non-null-assertion)',
+  ],
+  [
+    'src/etcd/raft/cast.ts',
+    'export const x = (y: unknown): string => y as string;',
+    'playground(reasoned-assertion)',
+  ],
   ['src/etcd/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
-  ['src/etcd/raft/wide.ts', `// ${'word '.repeat(24)}\nexport const x = 1;`, 'playground(short-comment)'],
-  ['src/base/files/blank-lines.ts', String.raw`export const LESSON = /^(?:\s*(?:#.*)?\n)*lesson:/;`, 'playground(linear-regex)'],
-  ['src/base/files/digits.ts', String.raw`export const NUMBER = /^\d*\.?\d+$/;`, 'playground(linear-regex)'],
+  [
+    'src/etcd/raft/wide.ts',
+    `// ${'word '.repeat(24)}\nexport const x = 1;`,
+    'playground(short-comment)',
+  ],
+  [
+    'src/base/files/blank-lines.ts',
+    String.raw`export const LESSON = /^(?:\s*(?:#.*)?\n)*lesson:/;`,
+    'playground(linear-regex)',
+  ],
+  [
+    'src/base/files/digits.ts',
+    String.raw`export const NUMBER = /^\d*\.?\d+$/;`,
+    'playground(linear-regex)',
+  ],
   ['src/base/files/trailing.ts', 'export const ZEROS = /0+$/;', 'playground(linear-regex)'],
   [
     'src/base/files/built.ts',
     'const WORD = /a+/;\nexport const WORDS = new RegExp(`^(?:${WORD.source} ?)*$`);',
     'playground(linear-regex)',
   ],
-  ['src/etcd/raft/near.ts', "import { x } from './any.ts';\nexport const y: number = x;", 'eslint(no-restricted-imports)'],
+  [
+    'src/etcd/raft/near.ts',
+    "import { x } from './any.ts';\nexport const y: number = x;",
+    'eslint(no-restricted-imports)',
+  ],
   ['src/etcd/raft/barrel.ts', "export * from '#etcd/raft/any.ts';", 'oxc(no-barrel-file)'],
   ['src/etcd/raft/fallback.ts', 'const x = 1;\nexport default x;', 'import(no-default-export)'],
   ['src/etcd/raft/SHOUT_case.ts', 'export const x = 1;', 'unicorn(filename-case)'],
-  ['src/etcd/raft/equal.ts', 'export const same = (a: unknown, b: unknown): boolean => a == b;', 'eslint(eqeqeq)'],
+  [
+    'src/etcd/raft/equal.ts',
+    'export const same = (a: unknown, b: unknown): boolean => a == b;',
+    'eslint(eqeqeq)',
+  ],
   [
     'src/etcd/raft/gap.ts',
     "export function f(x: { type: 'a' } | { type: 'b' }): void { switch (x.type) { case 'a': return; } }",
     'typescript(switch-exhaustiveness-check)',
   ],
-  ['src/runtime/float.ts', 'const f = async (): Promise<void> => {};\nf();', 'typescript(no-floating-promises)'],
-  ['src/web/app/layout/Raw.tsx', "document.body.innerHTML = 'x';", 'eslint(no-restricted-properties)'],
-  ['src/web/app/layout/Danger.tsx', "export const X = () => <p dangerouslySetInnerHTML={{ __html: 'x' }} />;", 'react(no-danger)'],
+  [
+    'src/runtime/float.ts',
+    'const f = async (): Promise<void> => {};\nf();',
+    'typescript(no-floating-promises)',
+  ],
+  [
+    'src/web/app/layout/Raw.tsx',
+    "document.body.innerHTML = 'x';",
+    'eslint(no-restricted-properties)',
+  ],
+  [
+    'src/web/app/layout/Danger.tsx',
+    "export const X = () => <p dangerouslySetInnerHTML={{ __html: 'x' }} />;",
+    'react(no-danger)',
+  ],
   ['src/web/app/layout/run.ts', "eval('1');", 'eslint(no-eval)'],
-  ['src/etcd/raft/only.test.ts', "import { it } from 'vitest';\nit.only('x', () => {});", 'vitest(no-focused-tests)'],
-  ['src/etcd/raft/skip.test.ts', "import { it } from 'vitest';\nit.skip('x', () => {});", 'vitest(no-disabled-tests)'],
-  ['src/etcd/raft/skip-if.test.ts', "import { it } from 'vitest';\nit.skipIf(true)('x', () => {});", 'eslint(no-restricted-properties)'],
-  ['src/node/server/run-if.test.ts', "import { it } from 'vitest';\nit.runIf(false)('x', () => {});", 'eslint(no-restricted-properties)'],
+  [
+    'src/etcd/raft/only.test.ts',
+    "import { it } from 'vitest';\nit.only('x', () => {});",
+    'vitest(no-focused-tests)',
+  ],
+  [
+    'src/etcd/raft/skip.test.ts',
+    "import { it } from 'vitest';\nit.skip('x', () => {});",
+    'vitest(no-disabled-tests)',
+  ],
+  [
+    'src/etcd/raft/skip-if.test.ts',
+    "import { it } from 'vitest';\nit.skipIf(true)('x', () => {});",
+    'eslint(no-restricted-properties)',
+  ],
+  [
+    'src/node/server/run-if.test.ts',
+    "import { it } from 'vitest';\nit.runIf(false)('x', () => {});",
+    'eslint(no-restricted-properties)',
+  ],
 ];
 
 let folder = '';
@@ -86,15 +154,24 @@ beforeAll(() => {
   };
   writeFileSync(
     join(folder, 'tsconfig.json'),
-    JSON.stringify({ compilerOptions: { ...options, allowImportingTsExtensions: true }, include: ['src'] }),
+    JSON.stringify({
+      compilerOptions: { ...options, allowImportingTsExtensions: true },
+      include: ['src'],
+    }),
   );
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module', imports: { '#*': './src/*' } }));
+  writeFileSync(
+    join(folder, 'package.json'),
+    JSON.stringify({ type: 'module', imports: { '#*': './src/*' } }),
+  );
   for (const [path, code] of FORBIDDEN) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), `${code}\n`);
   }
   const oxlint = join(ROOT, 'node_modules', 'oxlint', 'bin', 'oxlint');
-  const { stdout } = spawnSync(process.execPath, [oxlint, '--type-aware', '--format=json', 'src'], { cwd: folder, encoding: 'utf8' });
+  const { stdout } = spawnSync(process.execPath, [oxlint, '--type-aware', '--format=json', 'src'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   const { diagnostics } = JSON.parse(stdout) as { readonly diagnostics: readonly Diagnostic[] };
   for (const { filename, code } of diagnostics) {
     const path = filename.replaceAll('\\', '/');

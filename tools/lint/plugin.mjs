@@ -2,7 +2,8 @@
 
 import { linearRegex } from './linear-regex.mjs';
 
-const isConstAssertion = (node) => node.typeAnnotation.type === 'TSTypeReference' && node.typeAnnotation.typeName.name === 'const';
+const isConstAssertion = (node) =>
+  node.typeAnnotation.type === 'TSTypeReference' && node.typeAnnotation.typeName.name === 'const';
 
 /**
  * A type assertion says on its own line, or the one above, why the compiler must be told; `as const` tells it nothing
@@ -11,14 +12,18 @@ const isConstAssertion = (node) => node.typeAnnotation.type === 'TSTypeReference
 const reasonedAssertion = {
   meta: {
     type: 'problem',
-    messages: { bare: 'Give the reason for this type assertion in a comment on or above its line, or do without it.' },
+    messages: {
+      bare: 'Give the reason for this type assertion in a comment on or above its line, or do without it.',
+    },
   },
   create(context) {
     const lines = context.sourceCode.getText().split('\n');
-    const hasReason = (line) => /\/\/|\/\*/.test(lines[line - 1] ?? '') || /^\s*(\/\/|\*|\/\*)/.test(lines[line - 2] ?? '');
+    const hasReason = (line) =>
+      /\/\/|\/\*/.test(lines[line - 1] ?? '') || /^\s*(\/\/|\*|\/\*)/.test(lines[line - 2] ?? '');
     const check = (node) => {
       if (isConstAssertion(node)) return;
-      if (!hasReason(node.typeAnnotation.loc.start.line) && !hasReason(node.loc.end.line)) context.report({ node, messageId: 'bare' });
+      if (!hasReason(node.typeAnnotation.loc.start.line) && !hasReason(node.loc.end.line))
+        context.report({ node, messageId: 'bare' });
     };
     return { TSAsExpression: check, TSTypeAssertion: check };
   },
@@ -26,12 +31,16 @@ const reasonedAssertion = {
 
 /** A TODO names the place where it is planned. */
 const plannedTodo = {
-  meta: { type: 'problem', messages: { unplanned: 'Say where this is planned, such as TODO(#12), or do it now.' } },
+  meta: {
+    type: 'problem',
+    messages: { unplanned: 'Say where this is planned, such as TODO(#12), or do it now.' },
+  },
   create(context) {
     return {
       Program() {
         for (const comment of context.sourceCode.getAllComments()) {
-          if (/^[\s*]*(TODO|FIXME|XXX)\b(?!\(#\d+\))/m.test(comment.value)) context.report({ node: comment, messageId: 'unplanned' });
+          if (/^[\s*]*(TODO|FIXME|XXX)\b(?!\(#\d+\))/m.test(comment.value))
+            context.report({ node: comment, messageId: 'unplanned' });
         }
       },
     };
@@ -42,15 +51,20 @@ const COMMENT_WIDTH = 120;
 
 /** The formatter leaves comments as they are. Those behind code and orders to the linter cannot be broken. */
 const shortComment = {
-  meta: { type: 'layout', messages: { long: `Break this comment into lines of at most ${COMMENT_WIDTH} characters.` } },
+  meta: {
+    type: 'layout',
+    messages: { long: `Break this comment into lines of at most ${COMMENT_WIDTH} characters.` },
+  },
   create(context) {
     const lines = context.sourceCode.getText().split('\n');
-    const isLong = (line) => line.length > COMMENT_WIDTH && /^\s*(?:\/?\*|\/\/(?! oxlint-))/.test(line);
+    const isLong = (line) =>
+      line.length > COMMENT_WIDTH && /^\s*(?:\/?\*|\/\/(?! oxlint-))/.test(line);
     return {
       Program() {
         for (const comment of context.sourceCode.getAllComments()) {
           const { start, end } = comment.loc;
-          if (lines.slice(start.line - 1, end.line).some(isLong)) context.report({ node: comment, messageId: 'long' });
+          if (lines.slice(start.line - 1, end.line).some(isLong))
+            context.report({ node: comment, messageId: 'long' });
         }
       },
     };

@@ -6,13 +6,16 @@ import { expect, it } from 'vitest';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const FILES = ['src', 'content', 'e2e', 'tools', 'docs', 'public'].flatMap((top) =>
-  readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map((path) => `${top}/${path.replaceAll('\\', '/')}`),
+  readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map(
+    (path) => `${top}/${path.replaceAll('\\', '/')}`,
+  ),
 );
 const SOURCES = FILES.filter((path) => /\.(?:tsx?|mjs)$/.test(path)).map((path) => ({
   path,
   text: readFileSync(join(ROOT, path), 'utf8'),
 }));
-const matching = (pattern: RegExp): readonly string[] => SOURCES.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
+const matching = (pattern: RegExp): readonly string[] =>
+  SOURCES.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
 
 it('converts file URLs with fileURLToPath instead of reading their pathname', () => {
   expect(SOURCES.length).toBeGreaterThan(500);
@@ -30,5 +33,9 @@ it('has no paths that differ only in case', () => {
 });
 
 it('has no file names that Windows rejects', () => {
-  expect(FILES.filter((path) => /[<>:"|?*]|[. ]$|\/(?:con|prn|aux|nul|com\d|lpt\d)(?:\.[^/]*)?$/i.test(path))).toEqual([]);
+  expect(
+    FILES.filter((path) =>
+      /[<>:"|?*]|[. ]$|\/(?:con|prn|aux|nul|com\d|lpt\d)(?:\.[^/]*)?$/i.test(path),
+    ),
+  ).toEqual([]);
 });

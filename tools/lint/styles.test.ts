@@ -10,9 +10,11 @@ const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.(?:css|tsx?)$/.test(path) && !/\.test\./.test(path));
 const texts = new Map(files.map((path) => [path, readFileSync(path, 'utf8')] as const));
 const textOf = (path: string): string => texts.get(path) ?? '';
-const found = (path: string, what: RegExp): readonly string[] => [...textOf(path).matchAll(what)].map(([, name = '']) => name);
+const found = (path: string, what: RegExp): readonly string[] =>
+  [...textOf(path).matchAll(what)].map(([, name = '']) => name);
 
-const importsOf = (path: string): readonly string[] => found(path, /(?:from|import) '#([^']+)'/g).map((name) => `src/${name}`);
+const importsOf = (path: string): readonly string[] =>
+  found(path, /(?:from|import) '#([^']+)'/g).map((name) => `src/${name}`);
 /** What comes with a file, itself included. */
 function withImports(path: string, reached = new Set<string>()): ReadonlySet<string> {
   if (reached.has(path)) return reached;
@@ -21,17 +23,25 @@ function withImports(path: string, reached = new Set<string>()): ReadonlySet<str
   return reached;
 }
 const classesIn = (paths: Iterable<string>): ReadonlySet<string> =>
-  new Set([...paths].filter((path) => path.endsWith('.css')).flatMap((path) => found(path, /\.([a-zA-Z][\w-]+)(?=[^{}]*\{)/g)));
+  new Set(
+    [...paths]
+      .filter((path) => path.endsWith('.css'))
+      .flatMap((path) => found(path, /\.([a-zA-Z][\w-]+)(?=[^{}]*\{)/g)),
+  );
 
 const ofPage = withImports('src/web/app/main.tsx');
 const ruled = classesIn(files);
-const loadedLater = [...new Set(files.flatMap((path) => found(path, /import\('#([^']+\.tsx)'\)/g)))].map((name) => `src/${name}`);
+const loadedLater = [
+  ...new Set(files.flatMap((path) => found(path, /import\('#([^']+\.tsx)'\)/g))),
+].map((name) => `src/${name}`);
 
 describe('what is loaded later', () => {
   it.each(loadedLater)('%s has its style sheets', (path) => {
     const parts = withImports(path);
     const there = classesIn([...ofPage, ...parts]);
-    const used = [...parts].flatMap((part) => found(part, /className="([^"]+)"/g)).flatMap((names) => names.split(' '));
+    const used = [...parts]
+      .flatMap((part) => found(part, /className="([^"]+)"/g))
+      .flatMap((names) => names.split(' '));
     expect(used.filter((name) => ruled.has(name) && !there.has(name))).toEqual([]);
   });
 });

@@ -7,27 +7,41 @@ const ROOT = new URL('../../', import.meta.url);
 const FILES = [
   ...readdirSync(ROOT),
   ...['src', 'content', 'e2e', 'tools', 'docs'].flatMap((top) =>
-    readdirSync(new URL(top, ROOT), { recursive: true, encoding: 'utf8' }).map((path) => `${top}/${path.replaceAll('\\', '/')}`),
+    readdirSync(new URL(top, ROOT), { recursive: true, encoding: 'utf8' }).map(
+      (path) => `${top}/${path.replaceAll('\\', '/')}`,
+    ),
   ),
 ];
-const CODE = FILES.filter((path) => /\.(?:tsx?|mjs|css)$/.test(path) && !path.startsWith('src/etcd/api/gen/'));
+const CODE = FILES.filter(
+  (path) => /\.(?:tsx?|mjs|css)$/.test(path) && !path.startsWith('src/etcd/api/gen/'),
+);
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
 
 it('a folder holds at most 20 code files', () => {
   const counts = new Map<string, number>();
-  for (const folder of CODE.map((path) => posix.dirname(path))) counts.set(folder, (counts.get(folder) ?? 0) + 1);
+  for (const folder of CODE.map((path) => posix.dirname(path)))
+    counts.set(folder, (counts.get(folder) ?? 0) + 1);
   expect([...counts].filter(([, count]) => count > 20)).toEqual([]);
 });
 
 it('documents and comments name only files of code that exist', () => {
-  const endings = new Set(FILES.flatMap((path) => path.split('/').map((_, at, parts) => parts.slice(at).join('/'))));
+  const endings = new Set(
+    FILES.flatMap((path) => path.split('/').map((_, at, parts) => parts.slice(at).join('/'))),
+  );
   const texts = [
     ...FILES.filter((path) => path.endsWith('.md')).map((path) => [path, read(path)] as const),
-    ...CODE.map((path) => [path, (read(path).match(/^\s*(?:\/?\*|\/\/).*$/gm) ?? []).join('\n')] as const),
+    ...CODE.map(
+      (path) => [path, (read(path).match(/^\s*(?:\/?\*|\/\/).*$/gm) ?? []).join('\n')] as const,
+    ),
   ];
   const named = texts.flatMap(([path, text]) =>
-    (text.match(/(?<=[\s(`#])\w[\w./-]*\.(?:tsx?|mjs|css)\b/g) ?? []).map((name) => ({ path, name })),
+    (text.match(/(?<=[\s(`#])\w[\w./-]*\.(?:tsx?|mjs|css)\b/g) ?? []).map((name) => ({
+      path,
+      name,
+    })),
   );
   expect(named.length).toBeGreaterThan(300);
-  expect(named.filter(({ name }) => !endings.has(name)).map(({ path, name }) => `${path}: ${name}`)).toEqual([]);
+  expect(
+    named.filter(({ name }) => !endings.has(name)).map(({ path, name }) => `${path}: ${name}`),
+  ).toEqual([]);
 });

@@ -6,9 +6,13 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const built = new URL('../../dist-node/etcd-playground.mjs', import.meta.url);
 
 if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`etcd-playground: Node ${process.versions.node} is too old: 20.19 or later is needed`);
+  console.error(
+    `etcd-playground: Node ${process.versions.node} is too old: 20.19 or later is needed`,
+  );
   process.exitCode = 1;
 } else if (!existsSync(built)) {
-  console.error('etcd-playground: this is a checkout that has not been built; build it with: node tools/package/prepare.mjs --now');
+  console.error(
+    'etcd-playground: this is a checkout that has not been built; build it with: node tools/package/prepare.mjs --now',
+  );
   process.exitCode = 1;
 } else await import(built.href);

@@ -14,11 +14,17 @@ import { ROOT } from '../setup.mjs';
 if (process.env['npm_package_resolved'] !== undefined || process.argv.includes('--now')) {
   // `npm install --global git+…` hands `--global` on to the installation of the build tools, which are then missing.
   if (!existsSync(join(ROOT, 'node_modules', 'vite'))) {
-    console.error('The build tools are not installed. In a checkout, run `npm ci` first. For a global command from a git address:');
+    console.error(
+      'The build tools are not installed. In a checkout, run `npm ci` first. For a global command from a git address:',
+    );
     console.error('  npm pack git+ADDRESS && npm install --global ./etcd-playground-*.tgz');
     process.exit(1);
   }
   const { build } = await import('vite');
   await build({ root: ROOT, logLevel: 'warn' });
-  execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', 'dist-node', 'etcd-playground'], { cwd: ROOT, stdio: 'inherit' });
+  execFileSync(
+    process.execPath,
+    ['tools/package/bundle-commands.mjs', 'dist-node', 'etcd-playground'],
+    { cwd: ROOT, stdio: 'inherit' },
+  );
 }

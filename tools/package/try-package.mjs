@@ -16,12 +16,18 @@ import { NOTICES_FILE } from '../vite/notices.mjs';
 /** Runs a command and returns its standard output. Throws if it fails. */
 async function run(command, args, cwd) {
   const child = spawn(command, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
-  const [stdout, stderr, [code]] = await Promise.all([readAll(child.stdout), readAll(child.stderr), once(child, 'close')]);
-  if (code !== 0) throw new Error(`${command} ${args.join(' ')} exited with code ${code}\n${stdout}${stderr}`);
+  const [stdout, stderr, [code]] = await Promise.all([
+    readAll(child.stdout),
+    readAll(child.stderr),
+    once(child, 'close'),
+  ]);
+  if (code !== 0)
+    throw new Error(`${command} ${args.join(' ')} exited with code ${code}\n${stdout}${stderr}`);
   return stdout;
 }
 
-const npm = (args, cwd) => run('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], cwd);
+const npm = (args, cwd) =>
+  run('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], cwd);
 
 /** Packages that the notices must list: some from the page, a worker, a font and the command. */
 const NOTICED = {
@@ -31,7 +37,8 @@ const NOTICED = {
 
 function checkNotices(part, text) {
   const missing = NOTICED[part].filter((name) => !text.includes(`=\n${name} `));
-  if (missing.length > 0) throw new Error(`the notices of the ${part} do not list ${missing.join(', ')}`);
+  if (missing.length > 0)
+    throw new Error(`the notices of the ${part} do not list ${missing.join(', ')}`);
 }
 
 /** Puts a key with the cluster's JSON gateway and reads it back. */
@@ -59,7 +66,9 @@ async function addressOf(server) {
 async function tryPage(installed) {
   // Bypasses the shim: on Windows, killing the shim would leave the server running.
   const command = join(installed, 'tools', 'package', 'etcd-playground.mjs');
-  const server = spawn(process.execPath, [command, '--no-open', '--port', '0'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(process.execPath, [command, '--no-open', '--port', '0'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const exited = once(server, 'exit');
   try {
     const address = await addressOf(server);
@@ -82,7 +91,11 @@ async function tryInstalled(name, source) {
   await npm(['install', '--prefer-offline', source], folder);
   const command = join(folder, 'node_modules', '.bin', 'etcd-playground');
   const client = [process.execPath, join(work, 'client.mjs')];
-  const said = await run(command, ['--headless', '--nodes', '1', '--client-port', '0', '--', ...client], folder);
+  const said = await run(
+    command,
+    ['--headless', '--nodes', '1', '--client-port', '0', '--', ...client],
+    folder,
+  );
   if (said !== 'put and read\n') throw new Error(`the client said ${JSON.stringify(said)}`);
   const installed = join(folder, 'node_modules', 'etcd-playground');
   checkNotices('command', readFileSync(join(installed, 'dist-node', NOTICES_FILE), 'utf8'));
@@ -99,7 +112,14 @@ async function tryTarball() {
 async function tryGit() {
   // npm fetches the repository twice, with all the history that it has.
   const repository = join(work, 'last-commit.git');
-  await run('git', ['clone', '--quiet', '--bare', '--depth=1', pathToFileURL(ROOT).href, repository]);
+  await run('git', [
+    'clone',
+    '--quiet',
+    '--bare',
+    '--depth=1',
+    pathToFileURL(ROOT).href,
+    repository,
+  ]);
   await tryInstalled('from-git', `git+${pathToFileURL(repository).href}`);
 }
 

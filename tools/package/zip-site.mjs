@@ -19,14 +19,23 @@ const content = {};
 for (const path of files) {
   // A fixed date: the same site gives the same archive.
   const name = `etcd-playground/${relative(DIST, path).split(sep).join('/')}`;
-  content[name] = [readFileSync(path), { level: path.endsWith('.woff2') ? 0 : 9, mtime: '2000-01-01T00:00:00Z' }];
+  content[name] = [
+    readFileSync(path),
+    { level: path.endsWith('.woff2') ? 0 : 9, mtime: '2000-01-01T00:00:00Z' },
+  ];
 }
 for (const name of ['LICENSE', 'NOTICE']) {
   const path = join(ROOT, name);
-  if (existsSync(path)) content[`etcd-playground/${name}`] = [readFileSync(path), { level: 9, mtime: '2000-01-01T00:00:00Z' }];
+  if (existsSync(path))
+    content[`etcd-playground/${name}`] = [
+      readFileSync(path),
+      { level: 9, mtime: '2000-01-01T00:00:00Z' },
+    ];
 }
 
 const out = join(ROOT, 'reports', 'etcd-playground.zip');
 mkdirSync(join(ROOT, 'reports'), { recursive: true });
 writeFileSync(out, zipSync(content));
-console.log(`reports/etcd-playground.zip: ${files.length} files, ${Math.ceil(statSync(out).size / 1024)} KiB`);
+console.log(
+  `reports/etcd-playground.zip: ${files.length} files, ${Math.ceil(statSync(out).size / 1024)} KiB`,
+);

@@ -35,7 +35,10 @@ function readFlags(args) {
 function stagesNamed(lists) {
   const names = lists.flatMap((list) => list.split(',')).map((name) => name.trim());
   const unknown = names.filter((name) => !NAMES.includes(name));
-  if (unknown.length > 0) throw new Error(`Unknown stage "${unknown.join('", "')}". The stages are: ${NAMES.join(', ')}.`);
+  if (unknown.length > 0)
+    throw new Error(
+      `Unknown stage "${unknown.join('", "')}". The stages are: ${NAMES.join(', ')}.`,
+    );
   return STAGES.filter(({ name }) => names.includes(name));
 }
 
@@ -50,6 +53,7 @@ export function parseOptions(args) {
   let tier = 'default';
   if (quick) tier = 'quick';
   if (all) tier = 'all';
-  const stages = only === undefined ? STAGES.filter(({ tiers }) => tiers.includes(tier)) : stagesNamed(only);
+  const stages =
+    only === undefined ? STAGES.filter(({ tiers }) => tiers.includes(tier)) : stagesNamed(only);
   return { stages, installsExtras: all, strict, help };
 }

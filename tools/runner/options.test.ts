@@ -12,17 +12,40 @@ describe('the tiers', () => {
   });
 
   it('the default needs no program but Chromium', () => {
-    expect(names()).toEqual(expect.arrayContaining(['lint', 'types and layers', 'unit', 'conformance list', 'build', 'main browser']));
+    expect(names()).toEqual(
+      expect.arrayContaining([
+        'lint',
+        'types and layers',
+        'unit',
+        'conformance list',
+        'build',
+        'main browser',
+      ]),
+    );
     expect(parseOptions([]).stages.flatMap(({ needs = [] }) => needs)).toEqual(['chromium']);
   });
 
   it('--all omits only the stages that are subsets of others', () => {
-    expect(STAGES.map(({ name }) => name).filter((name) => !names('--all').includes(name))).toEqual(['fast unit', 'main browser']);
+    expect(STAGES.map(({ name }) => name).filter((name) => !names('--all').includes(name))).toEqual(
+      ['fast unit', 'main browser'],
+    );
   });
 
   it('only --all installs other programs', () => {
-    const commands = [[], ['--quick'], ['--only', 'sockets'], ['--all'], ['--all', '--only', 'sockets']];
-    expect(commands.map((args) => parseOptions(args).installsExtras)).toEqual([false, false, false, true, true]);
+    const commands = [
+      [],
+      ['--quick'],
+      ['--only', 'sockets'],
+      ['--all'],
+      ['--all', '--only', 'sockets'],
+    ];
+    expect(commands.map((args) => parseOptions(args).installsExtras)).toEqual([
+      false,
+      false,
+      false,
+      true,
+      true,
+    ]);
   });
 
   it('name only test files that exist', () => {
@@ -32,7 +55,11 @@ describe('the tiers', () => {
 
 describe('the command line', () => {
   it('--only selects stages of any tier, in their usual order', () => {
-    expect(names('--only', 'browser,types and layers, lint')).toEqual(['lint', 'types and layers', 'browser']);
+    expect(names('--only', 'browser,types and layers, lint')).toEqual([
+      'lint',
+      'types and layers',
+      'browser',
+    ]);
     expect(names('--only=engines', '--only=build')).toEqual(['build', 'engines']);
   });
 

@@ -10,16 +10,24 @@ const indent = (lines) => lines.map((line) => `    ${line}`.trimEnd()).join('\n'
 export function formatFailure({ name, message }) {
   const lines = stripVTControlCharacters(message)
     .split(/\r?\n/)
-    .filter((line) => line.trim() !== '' && !/^\s*at .*(?:node_modules|node:internal|<anonymous>\)$)/.test(line));
+    .filter(
+      (line) =>
+        line.trim() !== '' && !/^\s*at .*(?:node_modules|node:internal|<anonymous>\)$)/.test(line),
+    );
   return `  ✗ ${name}\n${indent([...lines.slice(0, LINES_PER_FAILURE), ...(lines.length > LINES_PER_FAILURE ? ['…'] : [])])}`;
 }
 
 function formatSkips(skips) {
-  return [...new Set(skips)].map((reason) => `      ${skips.filter((each) => each === reason).length} skipped: ${reason}`);
+  return [...new Set(skips)].map(
+    (reason) => `      ${skips.filter((each) => each === reason).length} skipped: ${reason}`,
+  );
 }
 
 /** @param {string} name @param {import('./run-stage.mjs').StageResult} result */
-export function formatResult(name, { passed, failures, skips, notices, seconds, logFile, unexplainedLog }) {
+export function formatResult(
+  name,
+  { passed, failures, skips, notices, seconds, logFile, unexplainedLog },
+) {
   const counts = `${String(passed).padStart(5)} passed ${String(failures.length).padStart(4)} failed ${seconds.toFixed(0).padStart(5)} s`;
   let status = passed > 0 ? 'ok' : 'skip';
   if (failures.length > 0) status = 'FAIL';
@@ -30,7 +38,11 @@ export function formatResult(name, { passed, failures, skips, notices, seconds, 
     ...failures.map(formatFailure),
     ...(unexplainedLog === undefined
       ? []
-      : [indent(stripVTControlCharacters(unexplainedLog).trimEnd().split(/\r?\n/).slice(-LINES_OF_LOG))]),
+      : [
+          indent(
+            stripVTControlCharacters(unexplainedLog).trimEnd().split(/\r?\n/).slice(-LINES_OF_LOG),
+          ),
+        ]),
     ...(failures.length > 0 ? [`  Full output: ${logFile}\n`] : []),
   ].join('\n');
 }

@@ -9,7 +9,9 @@ export function createProgress() {
 
   function draw() {
     if (!process.stdout.isTTY || finished.size === 0) return;
-    const running = [...finished].map(([name, count]) => (count === 0 ? name : `${name}: ${count} done`)).join(', ');
+    const running = [...finished]
+      .map(([name, count]) => (count === 0 ? name : `${name}: ${count} done`))
+      .join(', ');
     process.stdout.write(CLEAR_LINE + `… ${running}`.slice(0, (process.stdout.columns || 80) - 1));
   }
 

@@ -11,7 +11,13 @@ describe('a Vitest report', () => {
   const skipped = { state: 'skipped', name: 'c is d', errors: [] };
 
   it('lists failed tests with their messages, and skipped tests with their reasons', () => {
-    const modules = [{ file: 'x.test.ts', errors: [], tests: [passed, failed, skipped, { ...skipped, note: 'no etcd' }] }];
+    const modules = [
+      {
+        file: 'x.test.ts',
+        errors: [],
+        tests: [passed, failed, skipped, { ...skipped, note: 'no etcd' }],
+      },
+    ];
     expect(vitestReport({ modules, errors: [] })).toEqual({
       passed: 1,
       failures: [{ name: 'x.test.ts: b is c', message: 'expected b to be c' }],
@@ -38,12 +44,23 @@ describe('a Playwright report', () => {
     status,
     results: [{ errors: messages.map((message) => ({ message })) }],
   });
-  const spec = (title: string, ...tests: readonly object[]): object => ({ title, file: 'x.test.ts', line: 7, tests });
+  const spec = (title: string, ...tests: readonly object[]): object => ({
+    title,
+    file: 'x.test.ts',
+    line: 7,
+    tests,
+  });
 
   it('finds failures in nested groups and outside of tests', () => {
-    const skipped = { ...test('skipped'), annotations: [{ type: 'skip', description: 'no webkit' }] };
+    const skipped = {
+      ...test('skipped'),
+      annotations: [{ type: 'skip', description: 'no webkit' }],
+    };
     const suites = [
-      { specs: [spec('a', test('expected')), spec('c', skipped)], suites: [{ specs: [spec('b', test('unexpected', 'it is c'))] }] },
+      {
+        specs: [spec('a', test('expected')), spec('c', skipped)],
+        suites: [{ specs: [spec('b', test('unexpected', 'it is c'))] }],
+      },
     ];
     expect(playwrightReport({ errors: [{ message: 'no server' }], suites })).toEqual({
       passed: 1,
@@ -57,8 +74,13 @@ describe('a Playwright report', () => {
   });
 
   it('reports a notice once, and fails a test that passed only on a retry', () => {
-    const noted = { ...test('expected'), annotations: [{ type: 'notice', description: 'loose pixels' }] };
-    const suites = [{ specs: [spec('a', noted), spec('b', noted), spec('c', test('flaky', 'once'))] }];
+    const noted = {
+      ...test('expected'),
+      annotations: [{ type: 'notice', description: 'loose pixels' }],
+    };
+    const suites = [
+      { specs: [spec('a', noted), spec('b', noted), spec('c', test('flaky', 'once'))] },
+    ];
     expect(playwrightReport({ errors: [], suites })).toMatchObject({
       passed: 2,
       notices: ['loose pixels'],
@@ -69,21 +91,39 @@ describe('a Playwright report', () => {
 
 describe('a stage', () => {
   /** Any JSON file will do, because `read` ignores it. */
-  const reporting = (count: object) => ({ name: 'unit', report: { file: 'package.json', read: () => ({ ...NOTHING, ...count }) } });
+  const reporting = (count: object) => ({
+    name: 'unit',
+    report: { file: 'package.json', read: () => ({ ...NOTHING, ...count }) },
+  });
 
   it('counts once if it has no tests, and reports the parts that it skipped', () => {
-    expect(countResults({ name: 'list' }, undefined, 'ok\r\nskipped: no data\r\n')).toEqual({ ...NOTHING, passed: 1, skips: ['no data'] });
-    expect(countResults({ name: 'list' }, 'exit 1', 'oops')).toMatchObject({ passed: 0, failures: [{}], unexplainedLog: 'oops' });
+    expect(countResults({ name: 'list' }, undefined, 'ok\r\nskipped: no data\r\n')).toEqual({
+      ...NOTHING,
+      passed: 1,
+      skips: ['no data'],
+    });
+    expect(countResults({ name: 'list' }, 'exit 1', 'oops')).toMatchObject({
+      passed: 0,
+      failures: [{}],
+      unexplainedLog: 'oops',
+    });
   });
 
   it('fails if its script failed although no test did', () => {
-    expect(countResults(reporting({ passed: 3 }), 'exit 1', '').failures).toEqual([{ name: 'unit', message: 'exit 1' }]);
+    expect(countResults(reporting({ passed: 3 }), 'exit 1', '').failures).toEqual([
+      { name: 'unit', message: 'exit 1' },
+    ]);
   });
 
   it('fails if it ran no tests or left no report', () => {
-    const withoutReport = { name: 'unit', report: { file: 'no-such-report.json', read: vitestReport } };
+    const withoutReport = {
+      name: 'unit',
+      report: { file: 'no-such-report.json', read: vitestReport },
+    };
     for (const stage of [reporting({}), withoutReport]) {
-      expect(countResults(stage, undefined, '').failures).toEqual([{ name: 'unit', message: 'It ran no tests.' }]);
+      expect(countResults(stage, undefined, '').failures).toEqual([
+        { name: 'unit', message: 'It ran no tests.' },
+      ]);
     }
   });
 });
@@ -111,7 +151,14 @@ describe('the output', () => {
   });
 
   it('groups skipped tests by reason, and shows notices', () => {
-    const result = { ...NOTHING, passed: 5, skips: ['no etcd', 'no curl', 'no etcd'], notices: ['loose pixels'], seconds: 2, logFile: '' };
+    const result = {
+      ...NOTHING,
+      passed: 5,
+      skips: ['no etcd', 'no curl', 'no etcd'],
+      notices: ['loose pixels'],
+      seconds: 2,
+      logFile: '',
+    };
     expect(formatResult('unit', result).split('\n')).toEqual([
       'ok    unit                   5 passed    0 failed     2 s',
       '      2 skipped: no etcd',

@@ -83,7 +83,8 @@ export function runScript([script, ...args], { env, priority, onOutput }) {
     };
     child.on('error', (error) => finish(error.message));
     child.on('close', (code, signal) => {
-      if (hasHung) finish(`npm run ${script} printed nothing for ${SILENT_MINUTES} minutes and was stopped.`);
+      if (hasHung)
+        finish(`npm run ${script} printed nothing for ${SILENT_MINUTES} minutes and was stopped.`);
       else finish(code === 0 ? undefined : `npm run ${script} exited with ${code ?? signal}.`);
     });
   });

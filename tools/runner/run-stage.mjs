@@ -1,5 +1,12 @@
 /** Runs one stage of `npm test`, and saves its output in `reports`. */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../setup.mjs';
 import { scriptReport } from './reports.mjs';
@@ -22,9 +29,15 @@ const NOTHING = { passed: 0, failures: [], skips: [], notices: [] };
 export function countResults({ name, report }, problem, log) {
   let count = NOTHING;
   if (report === undefined && problem === undefined) count = scriptReport(log);
-  if (report !== undefined && existsSync(report.file)) count = report.read(JSON.parse(readFileSync(report.file, 'utf8')));
-  if (count.failures.length > 0 || (problem === undefined && count.passed + count.skips.length > 0)) return count;
-  return { ...count, failures: [{ name, message: problem ?? 'It ran no tests.' }], unexplainedLog: log };
+  if (report !== undefined && existsSync(report.file))
+    count = report.read(JSON.parse(readFileSync(report.file, 'utf8')));
+  if (count.failures.length > 0 || (problem === undefined && count.passed + count.skips.length > 0))
+    return count;
+  return {
+    ...count,
+    failures: [{ name, message: problem ?? 'It ran no tests.' }],
+    unexplainedLog: log,
+  };
 }
 
 /**
@@ -52,9 +65,14 @@ export async function runStage(stage, { prepare, onOutput }) {
   try {
     const env = { ...stage.env, ...(await prepare()) };
     started = Date.now();
-    for (const step of stage.steps) problem ??= await runScript(step, { env, priority: stage.priority, onOutput: record });
+    for (const step of stage.steps)
+      problem ??= await runScript(step, { env, priority: stage.priority, onOutput: record });
   } catch (error) {
     problem = error instanceof Error ? error.message : String(error);
   }
-  return { ...countResults(stage, problem, readFileSync(logPath, 'utf8')), seconds: (Date.now() - started) / 1000, logFile };
+  return {
+    ...countResults(stage, problem, readFileSync(logPath, 'utf8')),
+    seconds: (Date.now() - started) / 1000,
+    logFile,
+  };
 }

@@ -25,7 +25,9 @@ async function startInstalling({ stages, installsExtras }, progress) {
   const machine = { ...thisMachine, log: (message) => progress.log(message) };
   const needs = [...new Set(stages.flatMap((stage) => stage.needs ?? []))];
   const extras = installExtras(machine, installsExtras ? await planExtras(machine, needs) : []);
-  const chromium = needs.includes('chromium') ? extras.then(() => ensureChromium(machine)) : undefined;
+  const chromium = needs.includes('chromium')
+    ? extras.then(() => ensureChromium(machine))
+    : undefined;
   // Each stage that needs the browser reports this error.
   chromium?.catch(() => undefined);
   return async (stage) => {
@@ -49,7 +51,10 @@ export async function runTests(options) {
   async function runInOrder(priority) {
     for (const stage of stages.filter((each) => each.priority === priority)) {
       progress.update(stage.name);
-      const outcome = await runStage(stage, { prepare: () => prepare(stage), onOutput: (text) => progress.update(stage.name, text) });
+      const outcome = await runStage(stage, {
+        prepare: () => prepare(stage),
+        onOutput: (text) => progress.update(stage.name, text),
+      });
       const result = strict ? { ...outcome, ...forbidSkips(outcome) } : outcome;
       progress.remove(stage.name);
       progress.log(formatResult(stage.name, result));

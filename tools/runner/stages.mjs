@@ -49,7 +49,13 @@ function vitestStage(name, project) {
   return {
     name,
     steps: [
-      ['unit', `--project=${project}`, '--reporter=default', '--reporter=./tools/runner/vitest-reporter.mjs', `--outputFile=${file}`],
+      [
+        'unit',
+        `--project=${project}`,
+        '--reporter=default',
+        '--reporter=./tools/runner/vitest-reporter.mjs',
+        `--outputFile=${file}`,
+      ],
     ],
     report: { file, read: vitestReport },
   };
@@ -61,10 +67,21 @@ export const STAGES = [
   { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], priority: LOWEST },
   { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOWEST },
   // Each additional checker would recompute the shared types. tsc is a Go program, and collects garbage too eagerly.
-  { name: 'types and layers', tiers: EVERY_TIER, steps: [['typecheck', '--checkers', '1']], env: { GOGC: '400' }, priority: LOWEST },
+  {
+    name: 'types and layers',
+    tiers: EVERY_TIER,
+    steps: [['typecheck', '--checkers', '1']],
+    env: { GOGC: '400' },
+    priority: LOWEST,
+  },
   { name: 'dead code', tiers: DEFAULT_AND_ALL, steps: [['dead-code']], priority: LOWEST },
   { name: 'lock file', tiers: DEFAULT_AND_ALL, steps: [['lock', '--check']], priority: LOWEST },
-  { name: 'conformance list', tiers: DEFAULT_AND_ALL, steps: [['conformance-list']], priority: LOWEST },
+  {
+    name: 'conformance list',
+    tiers: DEFAULT_AND_ALL,
+    steps: [['conformance-list']],
+    priority: LOWEST,
+  },
   { ...vitestStage('fast unit', 'unit'), tiers: ['quick'], env: { SKIP_SLOW_TESTS: '1' } },
   {
     ...vitestStage('unit', 'unit'),
@@ -77,7 +94,8 @@ export const STAGES = [
     name: 'package',
     tiers: ['all'],
     steps: [['try-package']],
-    skipReason: () => (spawnSync('git', ['--version']).status === 0 ? undefined : 'git is not installed'),
+    skipReason: () =>
+      spawnSync('git', ['--version']).status === 0 ? undefined : 'git is not installed',
   },
   { ...vitestStage('sockets', 'sockets'), tiers: ['all'], needs: ['etcd', 'clients'] },
   {
@@ -85,6 +103,10 @@ export const STAGES = [
     tiers: ['all'],
     needs: ['chromium', 'firefox', 'webkit'],
   },
-  { ...playwrightStage('main browser', MAIN_BROWSER_TESTS), tiers: ['default'], needs: ['chromium'] },
+  {
+    ...playwrightStage('main browser', MAIN_BROWSER_TESTS),
+    tiers: ['default'],
+    needs: ['chromium'],
+  },
   { ...playwrightStage('browser', []), tiers: ['all'], needs: ['chromium', 'etcd', 'clients'] },
 ];

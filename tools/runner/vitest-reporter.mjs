@@ -27,6 +27,12 @@ export default class ResultsReporter {
 
   onTestRunEnd(testModules, unhandledErrors) {
     mkdirSync(dirname(this.#outputFile), { recursive: true });
-    writeFileSync(this.#outputFile, JSON.stringify({ modules: testModules.map(describeModule), errors: messagesOf(unhandledErrors) }));
+    writeFileSync(
+      this.#outputFile,
+      JSON.stringify({
+        modules: testModules.map(describeModule),
+        errors: messagesOf(unhandledErrors),
+      }),
+    );
   }
 }

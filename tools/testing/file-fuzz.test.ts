@@ -11,8 +11,27 @@ const FLOOD_BYTES = IS_LONG ? 1_000_000 : 40_000;
 /** Only detects hangs, even on a heavily loaded machine. */
 const WATCHDOG_MS = 120_000;
 
-const TOKENS = [...'\n\r\t "\'`\\#:;,.-/*&|=!<[{(9aé'.split(''), '$(', '${', '{"a":', '"\\', 'a ', '1 ', '#a '];
-const WORDS = ['__proto__', 'constructor', '18446744073709551615', '-1', '1e999', 'null', '[]', '{}', ''];
+const TOKENS = [
+  ...'\n\r\t "\'`\\#:;,.-/*&|=!<[{(9aé'.split(''),
+  '$(',
+  '${',
+  '{"a":',
+  '"\\',
+  'a ',
+  '1 ',
+  '#a ',
+];
+const WORDS = [
+  '__proto__',
+  'constructor',
+  '18446744073709551615',
+  '-1',
+  '1e999',
+  'null',
+  '[]',
+  '{}',
+  '',
+];
 const BRACKETS = [
   ['[', ']'],
   ['{"a":', '}'],
@@ -22,7 +41,11 @@ const BRACKETS = [
 
 const position = fc.noBias(fc.nat());
 const bytesEdit = fc.oneof(
-  fc.record({ type: fc.constant('overwrite'), position, bytes: fc.uint8Array({ minLength: 1, maxLength: 8 }) }),
+  fc.record({
+    type: fc.constant('overwrite'),
+    position,
+    bytes: fc.uint8Array({ minLength: 1, maxLength: 8 }),
+  }),
   fc.record({ type: fc.constant('delete'), position, length: fc.oneof(fc.nat(40), fc.nat()) }),
   fc.record({ type: fc.constant('word'), position, word: fc.constantFrom(...WORDS) }),
 );
@@ -63,10 +86,13 @@ function mutate(file: Buffer, edit: Edit): Buffer {
 }
 
 /** Runs `read` under Node's watchdog thread, which, unlike a test timeout, can interrupt a loop or a regex. */
-const withWatchdog = (read: () => unknown, timeout = WATCHDOG_MS): unknown => runInNewContext('read()', { read }, { timeout });
+const withWatchdog = (read: () => unknown, timeout = WATCHDOG_MS): unknown =>
+  runInNewContext('read()', { read }, { timeout });
 
 it('the watchdog interrupts catastrophic backtracking', () => {
-  expect(() => withWatchdog(() => /^(?:\s*(?:#.*)?\n)*lesson:/.test('\n'.repeat(100)), 50)).toThrow('timed out');
+  expect(() => withWatchdog(() => /^(?:\s*(?:#.*)?\n)*lesson:/.test('\n'.repeat(100)), 50)).toThrow(
+    'timed out',
+  );
 });
 
 describe.each(FILE_READERS)('$name', ({ samples, accepts }) => {
@@ -80,8 +106,10 @@ describe.each(FILE_READERS)('$name', ({ samples, accepts }) => {
       { numRuns, endOnFailure: true },
     );
 
-  it('accepts the unchanged samples', () => expect(samples.filter((sample) => !accepts(sample)).map(String)).toEqual([]));
-  it('survives damaged input', () => survives(fc.array(bytesEdit, { minLength: 1, maxLength: 3 }), IS_LONG ? 1000 : 50));
+  it('accepts the unchanged samples', () =>
+    expect(samples.filter((sample) => !accepts(sample)).map(String)).toEqual([]));
+  it('survives damaged input', () =>
+    survives(fc.array(bytesEdit, { minLength: 1, maxLength: 3 }), IS_LONG ? 1000 : 50));
   it('survives long repetitive input', () => survives(fc.tuple(floodEdit), IS_LONG ? 100 : 20));
 });
 
@@ -94,7 +122,11 @@ it.each([
   ['logs', 'a deeply nested field', `{"msg": "a", "field": ${DEEP}}\n`],
   ['logs', 'a journal message that is not a list of bytes', '{"MESSAGE":[{"toString":1}]}\n'],
   ['scenarios', 'an endless pipeline', `echo hello${' | cat'.repeat(150_000)}\nexpect hello`],
-  ['scenarios', 'an unclosed quote before many lines', `echo "${'\netcdctl put a 1'.repeat(90_000)}`],
+  [
+    'scenarios',
+    'an unclosed quote before many lines',
+    `echo "${'\netcdctl put a 1'.repeat(90_000)}`,
+  ],
 ])('%s: rejects %s', (name, _problem, text) => {
   const reader = FILE_READERS.find((each) => each.name === name);
   expect(withWatchdog(() => reader?.accepts(Buffer.from(text)))).toBe(false);

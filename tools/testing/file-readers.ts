@@ -26,7 +26,8 @@ export interface FileReader {
 }
 
 const fixture = (path: string): Buffer => readFileSync(new URL(`../../${path}`, import.meta.url));
-const texts = (...samples: readonly string[]): Buffer[] => samples.map((sample) => Buffer.from(sample));
+const texts = (...samples: readonly string[]): Buffer[] =>
+  samples.map((sample) => Buffer.from(sample));
 
 const RUN = fixture('e2e/released/version-1/everything.run.json');
 const LESSON = fixture('content/lessons/26-leases.play');
@@ -52,7 +53,9 @@ const HISTORIES = texts(
 );
 
 const LOGS = texts(
-  ...recordings.slice(0, 2).map(({ logs }) => (logs[0]?.text ?? '').split('\n').slice(0, 60).join('\n')),
+  ...recordings
+    .slice(0, 2)
+    .map(({ logs }) => (logs[0]?.text ?? '').split('\n').slice(0, 60).join('\n')),
   `2024-05-06 07:08:09.123456 I | etcdserver: published {Name:a ClientURLs:[http://a:2379]} to cluster cdf818194e3a8c32
 raft2024/05/06 07:08:10 INFO: 8e9e05c52164694d became leader at term 2
 2024-05-06 07:08:11.123456 E | rafthttp: failed to read 91bc3c398fb3c146 on stream MsgApp v2 (unexpected EOF)
@@ -82,7 +85,8 @@ function linkPayload(): Buffer {
   return Buffer.from(encodeRunSpec(read.run.spec));
 }
 
-const linkTo = (payload: Buffer): string => `https://example.com/#run=${deflateRawSync(payload).toString('base64url')}`;
+const linkTo = (payload: Buffer): string =>
+  `https://example.com/#run=${deflateRawSync(payload).toString('base64url')}`;
 const acceptsRun = (text: Buffer | string): boolean => readGivenRun(text.toString()).type === 'ok';
 
 const LINK = Buffer.from(`${linkTo(linkPayload())}&head=5.${'0'.repeat(64)}&view.stage=ring`);
@@ -90,21 +94,47 @@ const LINK = Buffer.from(`${linkTo(linkPayload())}&head=5.${'0'.repeat(64)}&view
 export const FILE_READERS: readonly FileReader[] = [
   {
     name: 'file type detection',
-    samples: [...texts(SCENARIO), gzipSync(SCENARIO), Buffer.from(`\ufeff${SCENARIO}`, 'utf16le'), LESSON, RUN, LINK, ...HISTORIES],
+    samples: [
+      ...texts(SCENARIO),
+      gzipSync(SCENARIO),
+      Buffer.from(`\ufeff${SCENARIO}`, 'utf16le'),
+      LESSON,
+      RUN,
+      LINK,
+      ...HISTORIES,
+    ],
     accepts: (file) => detectFileType(file).type !== 'problem',
   },
-  { name: 'scenarios', samples: texts(SCENARIO), accepts: (file) => loadScenario('a.play', file.toString(), PROGRAMS, 500).type === 'ok' },
-  { name: 'lessons', samples: [LESSON], accepts: (file) => readLesson(file.toString()).type === 'ok' },
+  {
+    name: 'scenarios',
+    samples: texts(SCENARIO),
+    accepts: (file) => loadScenario('a.play', file.toString(), PROGRAMS, 500).type === 'ok',
+  },
+  {
+    name: 'lessons',
+    samples: [LESSON],
+    accepts: (file) => readLesson(file.toString()).type === 'ok',
+  },
   { name: 'run files', samples: [RUN], accepts: acceptsRun },
   { name: 'links', samples: [LINK], accepts: acceptsRun },
-  { name: 'link payloads', samples: [linkPayload()], accepts: (payload) => acceptsRun(linkTo(payload)) },
+  {
+    name: 'link payloads',
+    samples: [linkPayload()],
+    accepts: (payload) => acceptsRun(linkTo(payload)),
+  },
   {
     name: 'progress files',
-    samples: texts('{"etcd-playground course":1,"last":"a","lessons":{"a":{"beat":2,"done":false,"answers":{"1":0}}}}'),
+    samples: texts(
+      '{"etcd-playground course":1,"last":"a","lessons":{"a":{"beat":2,"done":false,"answers":{"1":0}}}}',
+    ),
     accepts: (file) => readProgressFile(file.toString()).type === 'ok',
   },
   { name: 'logs', samples: LOGS, accepts: acceptsLog },
-  { name: 'histories', samples: HISTORIES, accepts: (file) => shownHistory(checkHistoryFile(file.toString())).type !== 'error' },
+  {
+    name: 'histories',
+    samples: HISTORIES,
+    accepts: (file) => shownHistory(checkHistoryFile(file.toString())).type !== 'error',
+  },
   { name: 'state sketches', samples: texts(...Object.values(EXAMPLES)), accepts: acceptsSketch },
   {
     name: 'snapshots',

@@ -17,7 +17,11 @@ if (!Number.isInteger(rounds) || rounds < 1 || !Number.isInteger(first)) {
 }
 
 const files = ['src', 'tools']
-  .flatMap((top) => readdirSync(top, { recursive: true, encoding: 'utf8' }).map((name) => `${top}/${name.replaceAll('\\', '/')}`))
+  .flatMap((top) =>
+    readdirSync(top, { recursive: true, encoding: 'utf8' }).map(
+      (name) => `${top}/${name.replaceAll('\\', '/')}`,
+    ),
+  )
   .filter((name) => /\.test\.tsx?$/.test(name))
   .filter((name) => readFileSync(name, 'utf8').includes('fc.assert('));
 

@@ -15,11 +15,15 @@ import { ROOT } from '../setup.mjs';
 /** Characters of a report's name; file systems take 255 bytes with the ending. */
 const NAME_MAX = 120;
 
-const USAGE = 'usage: npm run mutation -- PATH…, such as src/etcd/raft/membership/quorum.ts or src/etcd/raft';
+const USAGE =
+  'usage: npm run mutation -- PATH…, such as src/etcd/raft/membership/quorum.ts or src/etcd/raft';
 
 /** The layer's folder of a path under src; undefined if there is no such path. */
 function layerOf(path) {
-  const layer = path.startsWith('src/') && existsSync(join(ROOT, path)) ? (moduleOf(path.slice(4)) ?? path.slice(4)) : undefined;
+  const layer =
+    path.startsWith('src/') && existsSync(join(ROOT, path))
+      ? (moduleOf(path.slice(4)) ?? path.slice(4))
+      : undefined;
   return layer && `src/${layer}`;
 }
 
@@ -52,14 +56,22 @@ function main(args) {
   const name = reportName(paths);
   const env = {
     ...process.env,
-    MUTATION_TESTS: [...new Set(paths.map(layerOf).flatMap((layer) => [layer, ...(MORE_TESTS[layer] ?? [])]))].join(','),
+    MUTATION_TESTS: [
+      ...new Set(paths.map(layerOf).flatMap((layer) => [layer, ...(MORE_TESTS[layer] ?? [])])),
+    ].join(','),
     MUTATION_REPORT: `reports/mutation/${name}`,
     NO_UPDATE_NOTIFIER: '1',
   };
   const stryker = join(ROOT, 'node_modules', '@stryker-mutator', 'core', 'bin', 'stryker.js');
   const { status } = spawnSync(
     process.execPath,
-    [stryker, 'run', 'tools/testing/stryker.config.mjs', '--mutate', paths.flatMap(patternsOf).join(',')],
+    [
+      stryker,
+      'run',
+      'tools/testing/stryker.config.mjs',
+      '--mutate',
+      paths.flatMap(patternsOf).join(','),
+    ],
     {
       cwd: ROOT,
       env,

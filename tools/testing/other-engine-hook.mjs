@@ -10,4 +10,5 @@ const STAND_IN = 'runtime/testing/other-engine.ts';
 export const standInFor = (specifier, importer = '') =>
   REPLACED.includes(specifier) && !importer.endsWith(STAND_IN) ? `#${STAND_IN}` : undefined;
 
-export const resolve = (specifier, context, next) => next(standInFor(specifier, context.parentURL) ?? specifier, context);
+export const resolve = (specifier, context, next) =>
+  next(standInFor(specifier, context.parentURL) ?? specifier, context);

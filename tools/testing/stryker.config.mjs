@@ -21,7 +21,16 @@ export default {
   // counting.
   timeoutMS: 20_000,
   // The copy needs the sources and the tests, not what they make.
-  ignorePatterns: ['dist', 'reports', 'docs', 'public', 'e2e', 'test-results', 'playwright-report', '.cache'],
+  ignorePatterns: [
+    'dist',
+    'reports',
+    'docs',
+    'public',
+    'e2e',
+    'test-results',
+    'playwright-report',
+    '.cache',
+  ],
   disableTypeChecks: false,
   // The tests do not read it, and TypeScript 7 cannot rewrite it for the copy.
   tsconfigFile: 'none',

@@ -18,7 +18,12 @@ const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
  */
 const PROJECT_DEFAULTS = {
   // Compilation takes a sixth of the time, so inline less and never compile twice.
-  execArgv: ['--import', LOADER, '--max-inlined-bytecode-size-cumulative=150', '--no-flush-bytecode'],
+  execArgv: [
+    '--import',
+    LOADER,
+    '--max-inlined-bytecode-size-cumulative=150',
+    '--no-flush-bytecode',
+  ],
   server: { deps: { external: [/\/src\/.*(?<!\.test)\.ts$/] } },
   // Engine modules are stateless, and reloading them would take longer than most test files do.
   isolate: false,
@@ -31,7 +36,15 @@ export const unitTestConfig: TestUserConfig = {
   maxWorkers: '100%',
   sequence: { sequencer: LongestFirst },
   projects: [
-    { extends: true, test: { name: 'unit', include: TESTS, exclude: [...SOCKET_TESTS, ...SKIPPED_TESTS], ...PROJECT_DEFAULTS } },
+    {
+      extends: true,
+      test: {
+        name: 'unit',
+        include: TESTS,
+        exclude: [...SOCKET_TESTS, ...SKIPPED_TESTS],
+        ...PROJECT_DEFAULTS,
+      },
+    },
     { extends: true, test: { name: 'sockets', include: SOCKET_TESTS, ...PROJECT_DEFAULTS } },
   ],
   // These limits only catch hangs, even on a heavily loaded machine. No test measures its own time.

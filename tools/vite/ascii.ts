@@ -14,7 +14,8 @@ export function toAscii(code: string): string | undefined {
   const others = code.match(/[^\0-\x7F]/g)?.length ?? 0;
   if (others === 0 || others > code.length / 200) return undefined;
   const [unclear] = /(?<!\\)(?:\\\\)*\\[^\0-\x7F]/.exec(code) ?? [];
-  if (unclear !== undefined) throw new Error(`a backslash stands before a character that is to be escaped: ${unclear}`);
+  if (unclear !== undefined)
+    throw new Error(`a backslash stands before a character that is to be escaped: ${unclear}`);
   return code.replaceAll(/[^\0-\x7F]/g, escaped);
 }
 
@@ -25,7 +26,8 @@ export function asciiScripts(): Plugin {
     apply: 'build',
     enforce: 'post',
     generateBundle(_options, bundle) {
-      for (const output of Object.values(bundle)) if (output.type === 'chunk') output.code = toAscii(output.code) ?? output.code;
+      for (const output of Object.values(bundle))
+        if (output.type === 'chunk') output.code = toAscii(output.code) ?? output.code;
     },
   };
 }

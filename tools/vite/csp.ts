@@ -38,12 +38,21 @@ export function contentSecurityPolicy(): Plugin {
       handler(_html, context) {
         const own = context.server === undefined ? POLICY : DEVELOPMENT;
         const policy = context.path.endsWith(REAL_PAGE)
-          ? { ...own, 'connect-src': `${REAL_SOURCES}${context.server === undefined ? '' : ' ws:'}` }
+          ? {
+              ...own,
+              'connect-src': `${REAL_SOURCES}${context.server === undefined ? '' : ' ws:'}`,
+            }
           : own;
         const content = Object.entries(policy)
           .map(([directive, sources]) => `${directive} ${sources}`)
           .join('; ');
-        return [{ tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content }, injectTo: 'head-prepend' }];
+        return [
+          {
+            tag: 'meta',
+            attrs: { 'http-equiv': 'Content-Security-Policy', content },
+            injectTo: 'head-prepend',
+          },
+        ];
       },
     },
   };

@@ -43,7 +43,9 @@ const section = (title, text) => `${RULE}\n${title}\n${RULE}\n\n${text}`;
  * @returns {string | undefined}
  */
 export function packageFolderOf(file) {
-  return /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(file.replace(/^\0/, '').replaceAll('\\', '/'))?.[0];
+  return /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(
+    file.replace(/^\0/, '').replaceAll('\\', '/'),
+  )?.[0];
 }
 
 /** Returns the folders of Vite and Rolldown, which add runtime helpers to every build. */
@@ -60,9 +62,13 @@ function bundlerFolders() {
 function noticeOf(folder) {
   const { name, version, license } = JSON.parse(readText(join(folder, 'package.json')));
   if (typeof license !== 'string' || ['', 'UNLICENSED'].includes(license)) {
-    throw new Error(`${name} ${version} is bundled but declares no license. Remove it from the build.`);
+    throw new Error(
+      `${name} ${version} is bundled but declares no license. Remove it from the build.`,
+    );
   }
-  const files = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isFile() ? [entry.name] : []));
+  const files = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? [entry.name] : [],
+  );
   /** @param {RegExp} pattern */
   const textsOf = (pattern) =>
     files
@@ -74,13 +80,18 @@ function noticeOf(folder) {
   if (texts.length === 0) {
     const supplied = `${SUPPLIED}/${name.replace('@', '').replace('/', '-')}.txt`;
     if (!existsSync(join(PROJECT, supplied))) {
-      throw new Error(`${name} ${version} is bundled but has no license file. Add its ${license} license text as ${supplied}.`);
+      throw new Error(
+        `${name} ${version} is bundled but has no license file. Add its ${license} license text as ${supplied}.`,
+      );
     }
     texts.push(readText(join(PROJECT, supplied)));
   }
   const text = [...texts, ...textsOf(NOTICE_FILE)].join('\n\n');
   // The rest of Vite's file covers its own dependencies, which run only at build time.
-  return { title: `${name} ${version} (${license})`, text: name === 'vite' ? text.replace(/\s*# Licenses of bundled[^]*/, '') : text };
+  return {
+    title: `${name} ${version} (${license})`,
+    text: name === 'vite' ? text.replace(/\s*# Licenses of bundled[^]*/, '') : text,
+  };
 }
 
 /** @param {Iterable<string>} folders */
@@ -101,8 +112,12 @@ export function thirdPartyNotices() {
   /** @param {string} root @param {import('vite').Rolldown.OutputBundle} bundle */
   const record = (root, bundle) => {
     for (const output of Object.values(bundle)) {
-      const files = output.type === 'chunk' ? output.moduleIds : output.originalFileNames.map((file) => resolve(root, file));
-      for (const folder of files.map(packageFolderOf)) if (folder !== undefined) folders.add(folder);
+      const files =
+        output.type === 'chunk'
+          ? output.moduleIds
+          : output.originalFileNames.map((file) => resolve(root, file));
+      for (const folder of files.map(packageFolderOf))
+        if (folder !== undefined) folders.add(folder);
     }
   };
   return {
@@ -120,7 +135,9 @@ export function thirdPartyNotices() {
       },
       configureServer(server) {
         server.middlewares.use(`/${NOTICES_FILE}`, (_request, response) => {
-          response.writeHead(200, { 'content-type': 'text/plain' }).end(`Run "npm run build" to generate dist/${NOTICES_FILE}.\n`);
+          response
+            .writeHead(200, { 'content-type': 'text/plain' })
+            .end(`Run "npm run build" to generate dist/${NOTICES_FILE}.\n`);
         });
       },
     }),

@@ -23,7 +23,9 @@ export function offline(): Plugin {
     configResolved(resolved) {
       config = resolved;
     },
-    transformIndexHtml: () => [{ tag: 'script', attrs: { src: './offline.js', defer: true }, injectTo: 'body' }],
+    transformIndexHtml: () => [
+      { tag: 'script', attrs: { src: './offline.js', defer: true }, injectTo: 'body' },
+    ],
     generateBundle(_options, bundle) {
       const publicDir = config?.publicDir ?? '';
       const version = createHash('sha256');
@@ -33,12 +35,18 @@ export function offline(): Plugin {
         version.update(name).update(content);
       };
       for (const output of Object.values(bundle)) {
-        if (!output.fileName.endsWith('.map')) add(output.fileName, output.type === 'chunk' ? output.code : output.source);
+        if (!output.fileName.endsWith('.map'))
+          add(output.fileName, output.type === 'chunk' ? output.code : output.source);
       }
-      for (const path of publicFiles(publicDir)) add(relative(publicDir, path).split(sep).join('/'), readFileSync(path));
+      for (const path of publicFiles(publicDir))
+        add(relative(publicDir, path).split(sep).join('/'), readFileSync(path));
       add('offline.js', REGISTRATION);
       this.emitFile({ type: 'asset', fileName: 'offline.js', source: REGISTRATION });
-      this.emitFile({ type: 'asset', fileName: 'sw.js', source: serviceWorker([...names].sort(), version.digest('hex').slice(0, 16)) });
+      this.emitFile({
+        type: 'asset',
+        fileName: 'sw.js',
+        source: serviceWorker([...names].sort(), version.digest('hex').slice(0, 16)),
+      });
     },
   };
 }

@@ -5,7 +5,9 @@ import { socialPicture } from './social.ts';
 function tagsFor(siteUrl: string | undefined): unknown {
   const { transformIndexHtml } = socialPicture(siteUrl);
   // The plugin gives a function without the rest of Vite's hook.
-  return typeof transformIndexHtml === 'function' ? Reflect.apply(transformIndexHtml, undefined, []) : undefined;
+  return typeof transformIndexHtml === 'function'
+    ? Reflect.apply(transformIndexHtml, undefined, [])
+    : undefined;
 }
 
 describe('the social picture', () => {

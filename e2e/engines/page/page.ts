@@ -81,7 +81,8 @@ const BACK = /You are back where you were/;
  */
 const UNANSWERED = /cluster lives in memory/;
 
-const isBack = async (): Promise<boolean> => BACK.test(await visitor.reads('.notice', new RegExp(`${BACK.source}|${UNANSWERED.source}`)));
+const isBack = async (): Promise<boolean> =>
+  BACK.test(await visitor.reads('.notice', new RegExp(`${BACK.source}|${UNANSWERED.source}`)));
 
 async function comesBack(): Promise<void> {
   if (await isBack()) return;
@@ -132,12 +133,16 @@ async function elsewhere(): Promise<void> {
 async function comeBack(kept: boolean): Promise<void> {
   if (!kept) await visitor.open();
   await lives();
-  await step(kept ? 'back on a page that the browser had kept' : 'back on a page that the browser made anew');
+  await step(
+    kept ? 'back on a page that the browser had kept' : 'back on a page that the browser made anew',
+  );
   await tell({ type: 'done' });
 }
 
 function attempt(part: () => Promise<void>): void {
-  part().catch((error: unknown) => tell({ type: 'failed', message: error instanceof Error ? error.message : String(error) }));
+  part().catch((error: unknown) =>
+    tell({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
+  );
 }
 
 addEventListener('pageshow', ({ persisted }) => {

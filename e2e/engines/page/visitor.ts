@@ -31,7 +31,8 @@ export class User {
     for (;;) {
       const found = look();
       if (found !== undefined && found !== false) return found;
-      if (performance.now() - began > LIMIT_MILLIS) throw new Error(`waited for ${what}; the site says: ${this.#document.body.innerText}`);
+      if (performance.now() - began > LIMIT_MILLIS)
+        throw new Error(`waited for ${what}; the site says: ${this.#document.body.innerText}`);
       await new Promise((resolve) => setTimeout(resolve, LOOK_MILLIS));
     }
   }
@@ -61,7 +62,8 @@ export class User {
   /** Waits for a leader of a later term than the given one. */
   leader(after = 0): Promise<Leader> {
     return this.until(`a leader after term ${after}`, () => {
-      const headline = this.#document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
+      const headline =
+        this.#document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
       const [, name = '', term = '0'] = /^(\S+) leads term (\d+)\./.exec(headline) ?? [];
       return Number(term) > after && { name, term: Number(term) };
     });
@@ -80,7 +82,9 @@ export class User {
   async press(name: string): Promise<void> {
     const button = await this.until(`the button ${name}`, () =>
       [...this.#document.querySelectorAll('button')].find(
-        (each) => !each.disabled && (each.getAttribute('aria-label') ?? each.innerText).trim().startsWith(name),
+        (each) =>
+          !each.disabled &&
+          (each.getAttribute('aria-label') ?? each.innerText).trim().startsWith(name),
       ),
     );
     button.click();
@@ -95,11 +99,19 @@ export class User {
     Object.assign(this.#frame.style, { width: `${width}px`, height: `${height}px` });
     const view = this.#document.defaultView;
     if (view === null) throw new Error('the frame has no window');
-    await this.until(`a window of ${width} × ${height}`, () => view.innerWidth === width && view.innerHeight === height);
+    await this.until(
+      `a window of ${width} × ${height}`,
+      () => view.innerWidth === width && view.innerHeight === height,
+    );
     // The drawings follow their new size.
-    await new Promise((resolve) => view.requestAnimationFrame(() => view.requestAnimationFrame(resolve)));
+    await new Promise((resolve) =>
+      view.requestAnimationFrame(() => view.requestAnimationFrame(resolve)),
+    );
     let faults: readonly string[] = [];
-    await this.until('a whole layout', () => (faults = faultsOf({ fits: true }, view)).length === 0).catch(() => {
+    await this.until(
+      'a whole layout',
+      () => (faults = faultsOf({ fits: true }, view)).length === 0,
+    ).catch(() => {
       throw new Error(`at ${width} × ${height}: ${faults.join('; ')}`);
     });
   }
@@ -112,17 +124,24 @@ export class User {
     Reflect.set(prototype, 'value', line, input);
     input.dispatchEvent(new InputEvent('input', { bubbles: true }));
     await this.until('the typed line', () => input.value === line);
-    input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }));
+    input.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }),
+    );
   }
 
   field(label: string): Promise<HTMLInputElement> {
-    return this.until(`the field ${label}`, () => this.#document.querySelector<HTMLInputElement>(`[aria-label="${label}"]`) ?? undefined);
+    return this.until(
+      `the field ${label}`,
+      () => this.#document.querySelector<HTMLInputElement>(`[aria-label="${label}"]`) ?? undefined,
+    );
   }
 
   /** Waits for a text in a part of the page. */
   async reads(selector: string, text: RegExp): Promise<string> {
     return this.until(`${selector} to say ${String(text)}`, () => {
-      const all = [...this.#document.querySelectorAll<HTMLElement>(selector)].map((each) => each.innerText).join('\n');
+      const all = [...this.#document.querySelectorAll<HTMLElement>(selector)]
+        .map((each) => each.innerText)
+        .join('\n');
       return text.exec(all)?.[0];
     });
   }

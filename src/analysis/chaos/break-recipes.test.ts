@@ -7,7 +7,10 @@ import { shrink } from '#analysis/chaos/shrink.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-const RECIPES = Object.entries(BREAK_RECIPES) as readonly (readonly [BrokenRule, (typeof BREAK_RECIPES)[BrokenRule] & object])[]; // the record's own keys
+const RECIPES = Object.entries(BREAK_RECIPES) as readonly (readonly [
+  BrokenRule,
+  (typeof BREAK_RECIPES)[BrokenRule] & object,
+])[]; // the record's own keys
 
 /** Tried first, as `npm run breaks` found them. One that no longer shows its fault only makes the search longer. */
 const LIKELY_SEEDS: Partial<Record<BrokenRule, number>> = {
@@ -29,21 +32,30 @@ describe('a cluster that breaks one rule is found out, and a sound one under the
     const found = findBreak(rule, recipe, createEtcdHost, LIKELY_SEEDS[rule]);
     expect(found, `nothing found in ${recipe.seedsMax} seeds`).toBeDefined();
     expect(recipe.seen).toContain(found?.result.violations[0]?.property);
-    expect(runChaos(breakPlan(rule, recipe, found?.seed ?? 1, false), createEtcdHost()).violations).toEqual([]);
+    expect(
+      runChaos(breakPlan(rule, recipe, found?.seed ?? 1, false), createEtcdHost()).violations,
+    ).toEqual([]);
   });
 });
 
 describe('shrinking', () => {
   it('leaves what the fault needs, as a scenario that shows it again', () => {
     const recipe = BREAK_RECIPES['no-check-quorum'];
-    const found = recipe === undefined ? undefined : findBreak('no-check-quorum', recipe, createEtcdHost);
+    const found =
+      recipe === undefined ? undefined : findBreak('no-check-quorum', recipe, createEtcdHost);
     if (found === undefined) throw new Error('nothing found');
     const { spec, endedAt, mendedAt } = found.result;
-    const short = shrink({ spec, property: 'stale-leader', endedAt, mendedAt, disruption: false }, createEtcdHost);
+    const short = shrink(
+      { spec, property: 'stale-leader', endedAt, mendedAt, disruption: false },
+      createEtcdHost,
+    );
     expect(short?.commands).toBeLessThan(spec.commands.length);
     expect(short?.text).toMatch(/^play new .*\n(?:@.*\n)*play run \d+(?:ms|us)\n$/);
     const play = (broken: readonly BrokenRule[]) =>
-      playChecked({ text: short?.text ?? '', broken, disruption: false, atEnd: 'nothing' }, createEtcdHost()).violations;
+      playChecked(
+        { text: short?.text ?? '', broken, disruption: false, atEnd: 'nothing' },
+        createEtcdHost(),
+      ).violations;
     expect(play(['no-check-quorum'])).toEqual([short?.violation]);
     expect(play([])).toEqual([]);
   });

@@ -34,7 +34,12 @@ export interface BreakRecipe {
   readonly seen: readonly Property[];
 }
 
-const RAFT: readonly Property[] = ['election-safety', 'log-matching', 'leader-completeness', 'state-machine-safety'];
+const RAFT: readonly Property[] = [
+  'election-safety',
+  'log-matching',
+  'leader-completeness',
+  'state-machine-safety',
+];
 /** What a lost or doubled entry may first be noticed by. */
 const LOST: readonly Property[] = [
   ...RAFT,
@@ -73,21 +78,36 @@ const SLOW_DELETES: Partial<TrafficPlan> = {
 };
 
 export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> = {
-  'forget-vote-on-restart': recipe('a vote is remembered over a restart (paper §5.2)', { mix: 'double-vote', seen: ['monotone-vote'] }),
+  'forget-vote-on-restart': recipe('a vote is remembered over a restart (paper §5.2)', {
+    mix: 'double-vote',
+    seen: ['monotone-vote'],
+  }),
   'vote-twice': recipe('one vote a term (§5.2)', { seen: ['monotone-vote'] }),
   'vote-for-outdated-log': recipe('nobody votes for a log that is behind its own (§5.4.1)', {}),
-  'commit-older-term': recipe('only entries of the own term are committed by counting (§5.4.2, figure 8)', { mix: 'figure-8' }),
+  'commit-older-term': recipe(
+    'only entries of the own term are committed by counting (§5.4.2, figure 8)',
+    { mix: 'figure-8' },
+  ),
   'commit-without-majority': recipe('an entry is committed when a majority holds it (§5.3)', {}),
-  'ack-before-flush': recipe('an entry is acknowledged only when it is on disk (§5.3)', { mix: 'power' }),
+  'ack-before-flush': recipe('an entry is acknowledged only when it is on disk (§5.3)', {
+    mix: 'power',
+  }),
   'keep-conflicting': recipe("a follower's entries give way to its leader's (§5.3)", {}),
   'lead-into-higher-term': recipe('a leader that hears of a higher term steps down (§5.1)', {}),
-  'read-without-quorum': recipe('a leader asks a quorum before it answers a read (dissertation §6.4)', {
-    mix: 'isolated-leader',
-    options: { checkQuorum: false, preVote: false },
-    seen: ['linearizability'],
+  'read-without-quorum': recipe(
+    'a leader asks a quorum before it answers a read (dissertation §6.4)',
+    {
+      mix: 'isolated-leader',
+      options: { checkQuorum: false, preVote: false },
+      seen: ['linearizability'],
+    },
+  ),
+  'many-conf-changes': recipe('one change of the members at a time (dissertation §4.1)', {
+    mix: 'two-removals',
   }),
-  'many-conf-changes': recipe('one change of the members at a time (dissertation §4.1)', { mix: 'two-removals' }),
-  'count-learners': recipe("a learner's acknowledgement does not count (dissertation §4.2.1)", { mix: 'learning-member' }),
+  'count-learners': recipe("a learner's acknowledgement does not count (dissertation §4.2.1)", {
+    mix: 'learning-member',
+  }),
   'no-pre-vote': recipe('a member that comes back asks before it campaigns (dissertation §9.6)', {
     mix: 'returning-member',
     options: WITH_PRE_VOTE,
@@ -97,19 +117,28 @@ export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> =
     mix: 'isolated-leader',
     seen: ['stale-leader', 'linearizability'],
   }),
-  'lease-clock': recipe('a new leader gives every lease its full time again', { seen: ['lease-floor'] }),
-  'swap-applies': recipe('entries are applied in the order of the log (§5.3)', { seen: [...LOST, 'lease-floor'] }),
-  'watch-resume': recipe('a watch begins at the revision that it asks for', { seen: ['watch-resumable', 'watch-reliable'] }),
+  'lease-clock': recipe('a new leader gives every lease its full time again', {
+    seen: ['lease-floor'],
+  }),
+  'swap-applies': recipe('entries are applied in the order of the log (§5.3)', {
+    seen: [...LOST, 'lease-floor'],
+  }),
+  'watch-resume': recipe('a watch begins at the revision that it asks for', {
+    seen: ['watch-resumable', 'watch-reliable'],
+  }),
   'compact-too-far': recipe('a compaction keeps what is needed to read at its own revision', {
     seen: ['linearizability', 'serializable-read'],
   }),
-  'watch-back-in-time': recipe('a watch of revisions to come hears of no older ones after a snapshot', {
-    issue: 15271,
-    mix: 'lagging-member',
-    options: { ...WITH_PRE_VOTE, ...SMALL_SNAPSHOTS },
-    traffic: { watchers: 3 },
-    seen: ['watch-resumable', 'watch-unique', 'watch-ordered'],
-  }),
+  'watch-back-in-time': recipe(
+    'a watch of revisions to come hears of no older ones after a snapshot',
+    {
+      issue: 15271,
+      mix: 'lagging-member',
+      options: { ...WITH_PRE_VOTE, ...SMALL_SNAPSHOTS },
+      traffic: { watchers: 3 },
+      seen: ['watch-resumable', 'watch-unique', 'watch-ordered'],
+    },
+  ),
   'compact-tombstone': recipe('a deletion at the compacted revision stays in the history', {
     issue: 18089,
     mix: 'restarts',
@@ -124,25 +153,36 @@ export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> =
     nodes: 1,
     seen: LOST,
   }),
-  'watch-skip-slow': recipe('a watcher that its client is slow to read is told of every event, or of its end', {
-    issue: 17529,
-    mix: 'slow-reader',
-    traffic: { mix: 'large', watchers: 2, keys: 3, compactMs: 500 },
-    writers: 0,
-    seen: ['watch-reliable', 'watch-resumable'],
-  }),
-  'revision-regression': recipe('the revision does not fall when its last change was compacted away', {
-    issue: 17780,
-    mix: 'restarts',
-    options: { ...SMALL_SNAPSHOTS, profile: '3.4.23', preVote: false },
-    traffic: SLOW_DELETES,
-    writers: 0,
-    seen: ['one-history', 'state-machine-safety', 'monotone-revision', 'crash'],
-  }),
+  'watch-skip-slow': recipe(
+    'a watcher that its client is slow to read is told of every event, or of its end',
+    {
+      issue: 17529,
+      mix: 'slow-reader',
+      traffic: { mix: 'large', watchers: 2, keys: 3, compactMs: 500 },
+      writers: 0,
+      seen: ['watch-reliable', 'watch-resumable'],
+    },
+  ),
+  'revision-regression': recipe(
+    'the revision does not fall when its last change was compacted away',
+    {
+      issue: 17780,
+      mix: 'restarts',
+      options: { ...SMALL_SNAPSHOTS, profile: '3.4.23', preVote: false },
+      traffic: SLOW_DELETES,
+      writers: 0,
+      seen: ['one-history', 'state-machine-safety', 'monotone-revision', 'crash'],
+    },
+  ),
 };
 
 /** The plan of one seed. @param isBroken false: the same with a sound cluster */
-export function breakPlan(rule: BrokenRule, found: BreakRecipe, seed: number, isBroken = true): ChaosPlan {
+export function breakPlan(
+  rule: BrokenRule,
+  found: BreakRecipe,
+  seed: number,
+  isBroken = true,
+): ChaosPlan {
   const { nodes, options, seconds, traffic, writers } = found;
   const mix = FAULT_MIXES[found.mix] ?? DEFAULT_MIX;
   return {
@@ -165,7 +205,12 @@ export interface FoundBreak {
  * The first seed that a check finds something in; undefined if there is none within the recipe's limit.
  * @param first where the search begins; the seeds before it are tried last
  */
-export function findBreak(rule: BrokenRule, found: BreakRecipe, newHost: () => SyncNodeHost, first = 1): FoundBreak | undefined {
+export function findBreak(
+  rule: BrokenRule,
+  found: BreakRecipe,
+  newHost: () => SyncNodeHost,
+  first = 1,
+): FoundBreak | undefined {
   for (let tried = 0; tried < found.seedsMax; tried++) {
     const seed = ((first - 1 + tried) % found.seedsMax) + 1;
     const plan = breakPlan(rule, found, seed);

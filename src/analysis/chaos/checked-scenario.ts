@@ -16,7 +16,12 @@ import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** What is asked only of a cluster that was mended at the end. */
-export const FINAL_PROPERTIES: ReadonlySet<Property> = new Set(['durability', 'equal-stores', 'hash-kv', 'liveness']);
+export const FINAL_PROPERTIES: ReadonlySet<Property> = new Set([
+  'durability',
+  'equal-stores',
+  'hash-kv',
+  'liveness',
+]);
 
 export interface CheckedScenario {
   readonly text: string;
@@ -84,23 +89,42 @@ export function playChecked(scenario: CheckedScenario, host: SyncNodeHost): Chec
       },
       due: (sim) => scenario.person?.(sim, host),
       played: (instant, sim) => {
-        look(instant.work.filter(({ ops }) => ops.some(({ type }) => type === 'start')).map(({ actor }) => actor));
+        look(
+          instant.work
+            .filter(({ ops }) => ops.some(({ type }) => type === 'start'))
+            .map(({ actor }) => actor),
+        );
         pending = { instant, sim };
       },
     },
   );
   look();
   const violations = [...(checks?.violations ?? []), ...(checks?.checkClients() ?? [])];
-  if (scenario.atEnd !== 'nothing' && checks !== undefined) violations.push(...finalViolations(end.sim, host, checks, scenario.atEnd));
+  if (scenario.atEnd !== 'nothing' && checks !== undefined)
+    violations.push(...finalViolations(end.sim, host, checks, scenario.atEnd));
   return { violations, failure: end.failure, traceHash: end.sim.traceHash().hash };
 }
 
 /** What is wrong with the members' stores at the end of a run. */
-export function finalViolations(sim: Simulator, host: SyncNodeHost, checks: RunChecks, atEnd: 'mended' | 'if-level'): readonly Violation[] {
-  if (isLevel(sim, checks.commitMax)) return checkStores(sim, host, acknowledgedPuts(checks.history()));
+export function finalViolations(
+  sim: Simulator,
+  host: SyncNodeHost,
+  checks: RunChecks,
+  atEnd: 'mended' | 'if-level',
+): readonly Violation[] {
+  if (isLevel(sim, checks.commitMax))
+    return checkStores(sim, host, acknowledgedPuts(checks.history()));
   if (atEnd === 'if-level') return [];
   const members = sim.core.slots.map(({ name }) => name);
-  return [{ property: 'liveness', members, index: 0, at: sim.now, detail: 'no level cluster after everything was mended' }];
+  return [
+    {
+      property: 'liveness',
+      members,
+      index: 0,
+      at: sim.now,
+      detail: 'no level cluster after everything was mended',
+    },
+  ];
 }
 
 /** Puts that a client was told to be done, of keys that were put once in the whole run. */
@@ -117,5 +141,7 @@ export function acknowledgedPuts({ operations }: History): readonly Acknowledged
       puts.set(key, isOnly ? { key, revision: outcome.answer.revision } : undefined);
     }
   }
-  return [...puts.values()].filter((put) => put !== undefined).filter(({ key }) => !deleted.some((range) => isInRange(key, range)));
+  return [...puts.values()]
+    .filter((put) => put !== undefined)
+    .filter(({ key }) => !deleted.some((range) => isInRange(key, range)));
 }

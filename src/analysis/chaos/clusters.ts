@@ -29,7 +29,12 @@ const SNAPSHOTS: readonly (readonly [number, number])[] = [
  * Every third seed takes Raft snapshots after few entries, so that laggards need them; every fourth runs the core with
  * asynchronous storage writes; every sixth has the v2 API; the profiles alternate unless one is given.
  */
-export function chaosOptions(seed: number, nodes: number, broken: readonly BrokenRule[], profile?: RunOptions['profile']): RunOptions {
+export function chaosOptions(
+  seed: number,
+  nodes: number,
+  broken: readonly BrokenRule[],
+  profile?: RunOptions['profile'],
+): RunOptions {
   const base = defaultRunOptions(profile ?? (seed % 2 === 0 ? '3.5' : '3.4.23'));
   const snapshots = seed % 3 === 0 ? { snapshotCount: 50, snapshotCatchUpEntries: 10 } : {};
   return {
@@ -46,10 +51,17 @@ export function chaosOptions(seed: number, nodes: number, broken: readonly Broke
  * The same with what etcd's robustness tests vary besides: heartbeats, election timeouts, snapshot counts. For the mix
  * of all faults.
  */
-export function variedOptions(seed: number, nodes: number, broken: readonly BrokenRule[], profile?: RunOptions['profile']): RunOptions {
+export function variedOptions(
+  seed: number,
+  nodes: number,
+  broken: readonly BrokenRule[],
+  profile?: RunOptions['profile'],
+): RunOptions {
   const random = createPrng(seed, 'chaos/options');
   const [heartbeat, election] = TIMINGS[random.nextBelow(TIMINGS.length)] ?? [100, 1000];
-  const [snapshotCount, snapshotCatchUpEntries] = SNAPSHOTS[random.nextBelow(SNAPSHOTS.length)] ?? [50, 10];
+  const [snapshotCount, snapshotCatchUpEntries] = SNAPSHOTS[random.nextBelow(SNAPSHOTS.length)] ?? [
+    50, 10,
+  ];
   return {
     ...chaosOptions(seed, nodes, broken, profile),
     heartbeatMicros: millis(heartbeat),

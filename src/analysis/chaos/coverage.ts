@@ -74,7 +74,15 @@ export const COVERAGE_LISTED: Readonly<Record<string, readonly string[]>> = {
     'wipe',
   ],
   'crash point': CRASH_POINT_NAMES,
-  happening: ['tick-lost', 'snapshot-taken', 'snapshot-applied', 'log-compacted', 'recovered', 'watch-cancelled', 'member-stopped'],
+  happening: [
+    'tick-lost',
+    'snapshot-taken',
+    'snapshot-applied',
+    'log-compacted',
+    'recovered',
+    'watch-cancelled',
+    'member-stopped',
+  ],
   error: [
     'etcdserver: leader changed',
     'etcdserver: mvcc: required revision has been compacted',
@@ -86,7 +94,9 @@ export const COVERAGE_LISTED: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-const RAFT_BY_ID = new Map<number, string>(Object.entries(RAFT_EVENTS).map(([type, { id }]) => [id, type]));
+const RAFT_BY_ID = new Map<number, string>(
+  Object.entries(RAFT_EVENTS).map(([type, { id }]) => [id, type]),
+);
 const HAPPENINGS = new Map<number, string>(
   (COVERAGE_LISTED['happening'] ?? []).flatMap((type) => {
     const entry = Object.entries(TRACE_SCHEMA).find(([name]) => name === type);
@@ -149,7 +159,8 @@ export class Coverage implements TraceSink {
       }
       case TRACE_SCHEMA.command.kind:
         // The record is the world's own: its plain form is a world command.
-        for (const fault of faultsOf(decodePlain(r.bytes()) as unknown as Command)) this.add('fault', fault); // see above
+        for (const fault of faultsOf(decodePlain(r.bytes()) as unknown as Command))
+          this.add('fault', fault); // see above
         return;
       case TRACE_SCHEMA['crash-point-reached'].kind:
         r.varint(); // member
@@ -164,7 +175,8 @@ export class Coverage implements TraceSink {
   #countError(record: Bytes): void {
     const event = decodeTraceEvent(record);
     if (event.type === 'call-failed') this.add('error', `connection ${event.reason}`);
-    else if (event.type === 'request-answered' && event.code !== 0) this.add('error', event.message);
+    else if (event.type === 'request-answered' && event.code !== 0)
+      this.add('error', event.message);
   }
 }
 
@@ -173,7 +185,9 @@ function faultsOf(command: Command): readonly string[] {
     case 'kill':
       if (command.at !== undefined) return [];
       if (command.nodes.every(isClientName)) return ['client kill'];
-      return [`kill${command.nodes.length > 1 ? ' of all' : ''}${command.powerLoss ? ', power lost' : ''}`];
+      return [
+        `kill${command.nodes.length > 1 ? ' of all' : ''}${command.powerLoss ? ', power lost' : ''}`,
+      ];
     case 'freeze':
     case 'thaw':
       return [command.nodes.every(isClientName) ? `client ${command.type}` : command.type];
@@ -194,7 +208,9 @@ function faultsOf(command: Command): readonly string[] {
     case 'start': {
       const line = command.argv.join(' ');
       return command.argv[0] === 'etcdctl'
-        ? ['move-leader', 'member add', 'member remove', 'member promote', 'defrag'].filter((words) => line.includes(words))
+        ? ['move-leader', 'member add', 'member remove', 'member promote', 'defrag'].filter(
+            (words) => line.includes(words),
+          )
         : [];
     }
     case 'signal':
@@ -207,16 +223,22 @@ function faultsOf(command: Command): readonly string[] {
 }
 
 /** Members of chaos runs are `etcd-N`, or `default` alone. */
-const isClientName = (name: string): boolean => !/^(?:etcd-\d+|\d+|default|all|leader|followers)$/.test(name);
+const isClientName = (name: string): boolean =>
+  !/^(?:etcd-\d+|\d+|default|all|leader|followers)$/.test(name);
 
-function linkFaults({ from, settings }: Extract<Command, { readonly type: 'link' }>): readonly string[] {
+function linkFaults({
+  from,
+  settings,
+}: Extract<Command, { readonly type: 'link' }>): readonly string[] {
   if (isClientName(from)) return ['client cut off'];
   if (settings.cut === true) return ['one-way cut'];
   if (settings.bandwidth !== undefined) return ['narrow link'];
   return [settings.latency === undefined ? 'lossy link' : 'slow link'];
 }
 
-function diskFaults(settings: Extract<Command, { readonly type: 'disk' }>['settings']): readonly string[] {
+function diskFaults(
+  settings: Extract<Command, { readonly type: 'disk' }>['settings'],
+): readonly string[] {
   const { full, failFsync, tear, corrupt, walLatency, backendLatency } = settings;
   if (full === false || failFsync === false) return ['mended disk'];
   if (full === true) return ['full disk'];

@@ -20,17 +20,35 @@ export interface Acknowledged {
 const KEYS_MAX = 1_000_000;
 
 /** Compares the stores of all members with each other and with what was acknowledged. The cluster must be level. */
-export function checkStores(sim: Simulator, host: SyncNodeHost, acknowledged: readonly Acknowledged[]): readonly Violation[] {
+export function checkStores(
+  sim: Simulator,
+  host: SyncNodeHost,
+  acknowledged: readonly Acknowledged[],
+): readonly Violation[] {
   const violations: Violation[] = [];
-  let first: { readonly name: string; readonly store: Serializable; readonly hash: string } | undefined;
+  let first:
+    | { readonly name: string; readonly store: Serializable; readonly hash: string }
+    | undefined;
   for (const slot of presentMembers(sim)) {
-    const store = host.inspect(slot.actor, { type: 'keys', key: utf8('\0'), rangeEnd: utf8('\0'), revision: 0, limit: KEYS_MAX });
+    const store = host.inspect(slot.actor, {
+      type: 'keys',
+      key: utf8('\0'),
+      rangeEnd: utf8('\0'),
+      revision: 0,
+      limit: KEYS_MAX,
+    });
     const revisions = revisionsOf(store);
     for (const { key, revision } of acknowledged) {
       const found = revisions.get(key);
       if (found === revision) continue;
       const detail = `${key} was acknowledged at revision ${revision}, ${found === undefined ? 'and is not there' : `and is there at revision ${found}`}`;
-      violations.push({ property: 'durability', members: [slot.name], index: 0, at: sim.now, detail });
+      violations.push({
+        property: 'durability',
+        members: [slot.name],
+        index: 0,
+        at: sim.now,
+        detail,
+      });
       break;
     }
     const hash = hashOf(host.inspect(slot.actor, { type: 'hash', revision: 0 }));

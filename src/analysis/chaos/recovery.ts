@@ -13,7 +13,10 @@ export const RECOVERY_MICROS = 60_000_000;
 export const SETTLE_MICROS = 500_000;
 
 /** Mends the network and the disks, ends the clients and starts whoever does not run. */
-export const mendingCommands = (sim: Simulator, walLatency: RunOptions['walLatency']): readonly TimedCommand['command'][] => [
+export const mendingCommands = (
+  sim: Simulator,
+  walLatency: RunOptions['walLatency'],
+): readonly TimedCommand['command'][] => [
   { type: 'heal', all: true },
   ...[...sim.core.clients.values()]
     .flatMap((client) => [...client.processes.keys()])
@@ -31,13 +34,20 @@ export const mendingCommands = (sim: Simulator, walLatency: RunOptions['walLaten
 export function presentMembers({ core }: Simulator): readonly SimMember[] {
   const leader = leaderSimMember(core);
   const ids = new Set(leader?.cluster?.members.map(({ id }) => id));
-  return core.slots.filter((slot) => slot === leader || (slot.status !== undefined && ids.has(slot.status.id.toString(16))));
+  return core.slots.filter(
+    (slot) =>
+      slot === leader || (slot.status !== undefined && ids.has(slot.status.id.toString(16))),
+  );
 }
 
 /** Whether there is a leader and all members have applied the same, all that was ever committed included. */
 export function isLevel(sim: Simulator, commitMax: number): boolean {
   if (leaderSimMember(sim.core) === undefined) return false;
   const slots = presentMembers(sim);
-  const applied = new Set(slots.map((s) => (s.life === 'up' ? `${s.status?.applied ?? 0} ${s.status?.term ?? 0}` : s.name)));
+  const applied = new Set(
+    slots.map((s) =>
+      s.life === 'up' ? `${s.status?.applied ?? 0} ${s.status?.term ?? 0}` : s.name,
+    ),
+  );
   return applied.size === 1 && (slots[0]?.status?.applied ?? 0) >= commitMax;
 }

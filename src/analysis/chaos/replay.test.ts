@@ -16,15 +16,27 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 /** The run written as a scenario, and played. */
 function asScenario({ spec, endedAt }: ChaosResult) {
   const lines = scenarioLines(spec);
-  const text = lines === undefined ? '' : scenarioText(firstLine(spec.seed, spec.options), lines, endedAt);
-  return playScenarioSync({ text, programs: LOAD_PROGRAMS, print: () => undefined, output: () => undefined }, createEtcdHost());
+  const text =
+    lines === undefined ? '' : scenarioText(firstLine(spec.seed, spec.options), lines, endedAt);
+  return playScenarioSync(
+    { text, programs: LOAD_PROGRAMS, print: () => undefined, output: () => undefined },
+    createEtcdHost(),
+  );
 }
 
 it('a chaos run replays from its recorded commands', () => {
   const sink = new Coverage();
   const options = chaosOptions(4, 3, []);
   const once = runChaos(
-    { seed: 4, options, mix: DEFAULT_MIX, micros: 5_000_000, writers: 1, traffic: trafficOf(4), sink },
+    {
+      seed: 4,
+      options,
+      mix: DEFAULT_MIX,
+      micros: 5_000_000,
+      writers: 1,
+      traffic: trafficOf(4),
+      sink,
+    },
     createEtcdHost(),
   );
   const sim = Simulator.begin({ spec: once.spec, programs: LOAD_PROGRAMS });
@@ -45,9 +57,12 @@ it('a chaos run in which single messages were faulted is written as a scenario w
 it('a chaos run in which clients were killed and began anew is written as a scenario with the same trace', () => {
   // Found with seed 671: the name of the client that began anew could not be read back.
   const once = runChaos(seedPlan(671, 3, 33_000_000, mixOfSeed(671), []), createEtcdHost());
-  expect(once.spec.commands.some(({ command }) => command.type === 'kill' && command.nodes.some((node) => !node.startsWith('etcd-')))).toBe(
-    true,
-  );
+  expect(
+    once.spec.commands.some(
+      ({ command }) =>
+        command.type === 'kill' && command.nodes.some((node) => !node.startsWith('etcd-')),
+    ),
+  ).toBe(true);
   const { sim, failure } = asScenario(once);
   expect(failure).toBeUndefined();
   expect(sim.traceHash().hash).toBe(once.hash);

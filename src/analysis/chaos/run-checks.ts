@@ -54,11 +54,17 @@ export class RunChecks {
   ) {
     this.#profile = profile;
     this.#clockRateMax = faults.clockRateMax;
-    this.#live = new LiveChecks(() => this.#sim, profile, { keeps: true, clockRateMax: faults.clockRateMax });
+    this.#live = new LiveChecks(() => this.#sim, profile, {
+      keeps: true,
+      clockRateMax: faults.clockRateMax,
+    });
     this.listener = this.#live.listener;
     this.#liveness = new LivenessMonitor(faults);
     this.#safety = new SafetyChecker(names, {
-      cells: (actor, from, to) => entriesOf(host.inspect(actor, { type: 'entries', from, to })).map((entry) => this.#cellOf(entry)),
+      cells: (actor, from, to) =>
+        entriesOf(host.inspect(actor, { type: 'entries', from, to })).map((entry) =>
+          this.#cellOf(entry),
+        ),
     });
     this.#replay = new ReplayRecorder(
       (actor, from, to) => changesOf(host.inspect(actor, { type: 'changes', from, to })),
@@ -118,7 +124,13 @@ export class RunChecks {
       const slot = sim.core.slots[actor - 1];
       if (slot === undefined) continue;
       if (slot.life === 'crashed' && this.#judged.get(actor) !== slot.incarnation && isDefect(slot))
-        this.#crashes.push({ property: 'crash', members: [slot.name], index: 0, at: sim.now, detail: slot.crash ?? '' });
+        this.#crashes.push({
+          property: 'crash',
+          members: [slot.name],
+          index: 0,
+          at: sim.now,
+          detail: slot.crash ?? '',
+        });
       if (slot.life === 'crashed') this.#judged.set(actor, slot.incarnation);
       else if (slot.life !== 'dead' && slot.status !== undefined) {
         this.#live.look(sim.now, slot);
@@ -132,7 +144,11 @@ export class RunChecks {
   #cellOf(entry: Entry): LogCellProbe {
     const { index, term, type, data } = entry;
     let known = this.#digests.get(index % DIGESTS_MAX);
-    if (known?.entry.type !== type || data.length > COMPARED_BYTES_MAX || !equalBytes(known.entry.data, data)) {
+    if (
+      known?.entry.type !== type ||
+      data.length > COMPARED_BYTES_MAX ||
+      !equalBytes(known.entry.data, data)
+    ) {
       const { kind, label } = describeEntry(entry, () => '');
       known = { entry, digest: digestOf(kind === 'normal' ? label : kind) }; // other labels name members
       this.#digests.set(index % DIGESTS_MAX, known);
@@ -166,9 +182,11 @@ function isDefect(slot: SimMember): boolean {
   return isBegun(slot);
 }
 
-const entriesOf = (answer: Serializable): readonly Entry[] => (answer as unknown as readonly Entry[] | undefined) ?? []; // the member's answer
+const entriesOf = (answer: Serializable): readonly Entry[] =>
+  (answer as unknown as readonly Entry[] | undefined) ?? []; // the member's answer
 
-const changesOf = (answer: Serializable): ChangesAnswer => (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] }; // the member's answer
+const changesOf = (answer: Serializable): ChangesAnswer =>
+  (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] }; // the member's answer
 
 /** FNV-1a. */
 function digestOf(text: string): number {

@@ -5,7 +5,12 @@
  */
 
 import { endpointOf } from '#base/text/member-urls.ts';
-import { isLevel, mendingCommands, RECOVERY_MICROS, SETTLE_MICROS } from '#analysis/chaos/recovery.ts';
+import {
+  isLevel,
+  mendingCommands,
+  RECOVERY_MICROS,
+  SETTLE_MICROS,
+} from '#analysis/chaos/recovery.ts';
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { drawFault, quietMicros, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
 import { giveUpDamaged } from '#analysis/chaos/fault-plans/machines.ts';
@@ -108,7 +113,12 @@ class ChaosRun {
       output: (_process: string, _stderr: boolean, data: Uint8Array) => this.#hear(fromUtf8(data)),
     });
     const sink = plan.sink === undefined ? {} : { sink: plan.sink };
-    this.#sim = Simulator.begin({ spec: newRunSpec(plan.seed, plan.options), programs: LOAD_PROGRAMS, listener, ...sink });
+    this.#sim = Simulator.begin({
+      spec: newRunSpec(plan.seed, plan.options),
+      programs: LOAD_PROGRAMS,
+      listener,
+      ...sink,
+    });
     this.#checks.attach(this.#sim);
   }
 
@@ -148,7 +158,11 @@ class ChaosRun {
   }
 
   #follow(steps: ReturnType<GuidedPlan>, end: number): void {
-    for (let next = steps.next(); next.done !== true && this.#sim.now < end && this.#isClean(); next = steps.next()) {
+    for (
+      let next = steps.next();
+      next.done !== true && this.#sim.now < end && this.#isClean();
+      next = steps.next()
+    ) {
       for (const command of next.value.commands) this.#submit(command);
       const limit = Math.min(end, this.#sim.now + next.value.micros);
       while (!next.value.holds() && this.#sim.now < limit && this.#isClean())
@@ -174,9 +188,13 @@ class ChaosRun {
   #startWriters(): void {
     const endpoints = this.#sim.core.slots.flatMap((s) => s.config.clientUrls).map(endpointOf);
     const { traffic, seed } = this.#plan;
-    if (traffic !== undefined) for (const command of trafficCommands(traffic, endpoints, seed)) this.#submit(command);
+    if (traffic !== undefined)
+      for (const command of trafficCommands(traffic, endpoints, seed)) this.#submit(command);
     for (let i = 0; i < this.#plan.writers; i++) {
-      const own = [...endpoints.slice(i % endpoints.length), ...endpoints.slice(0, i % endpoints.length)];
+      const own = [
+        ...endpoints.slice(i % endpoints.length),
+        ...endpoints.slice(0, i % endpoints.length),
+      ];
       const argv = [
         'writer',
         '--endpoints',
@@ -191,7 +209,15 @@ class ChaosRun {
         '3000',
         '--report',
       ];
-      this.#submit({ type: 'start', process: `writer${i}`, client: `writer${i}`, argv, env: {}, stdin: undefined, columns: 0 });
+      this.#submit({
+        type: 'start',
+        process: `writer${i}`,
+        client: `writer${i}`,
+        argv,
+        env: {},
+        stdin: undefined,
+        columns: 0,
+      });
     }
   }
 
@@ -200,7 +226,11 @@ class ChaosRun {
   }
 
   #playTo(at: number): void {
-    for (let next = this.#sim.nextStepAt(); next !== undefined && next <= at && this.#isClean(); next = this.#sim.nextStepAt())
+    for (
+      let next = this.#sim.nextStepAt();
+      next !== undefined && next <= at && this.#isClean();
+      next = this.#sim.nextStepAt()
+    )
       this.#instant();
     if (this.#isClean()) this.#sim.advanceTo(simTime(at));
   }
@@ -227,13 +257,15 @@ class ChaosRun {
   ): void {
     const before = this.#logs.get(actor);
     if (before?.incarnation === incarnation && firstIndex > before.lastIndex + 1) this.#installs++;
-    if (before?.incarnation !== incarnation || before.lastIndex !== lastIndex) this.#logs.set(actor, { incarnation, lastIndex });
+    if (before?.incarnation !== incarnation || before.lastIndex !== lastIndex)
+      this.#logs.set(actor, { incarnation, lastIndex });
   }
 
   /** Mends everything, ends the writers, and waits until all members are level. */
   #recover(): void {
     this.#mendedAt = this.#sim.now;
-    for (const command of mendingCommands(this.#sim, this.#plan.options.walLatency)) this.#submit(command);
+    for (const command of mendingCommands(this.#sim, this.#plan.options.walLatency))
+      this.#submit(command);
     const limit = this.#sim.now + RECOVERY_MICROS;
     let giveUpAt = this.#sim.now + GIVE_UP_MICROS;
     while (this.#isClean() && this.#sim.now < limit) {

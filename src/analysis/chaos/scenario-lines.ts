@@ -9,7 +9,8 @@ import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 
 /** `play new` without the rules that were broken on purpose: they are not part of a scenario. */
-export const firstLine = (seed: number, options: RunOptions): string => newLine(seed, { ...options, broken: [] });
+export const firstLine = (seed: number, options: RunOptions): string =>
+  newLine(seed, { ...options, broken: [] });
 
 /** The line of a command; undefined for what no line of a chaos run stands for (files, input). */
 function commandLine(command: TimedCommand['command']): string | undefined {
@@ -50,5 +51,10 @@ export function scenarioLines(spec: RunSpec): readonly TimedLine[] | undefined {
 export function scenarioText(first: string, lines: readonly TimedLine[], endAt: number): string {
   const last = lines.at(-1)?.at ?? 0;
   const run = Math.max(1, endAt - last);
-  return [first, ...lines.map(({ at, text }) => `@${timeText(at)} ${text}`), `play run ${timeText(run)}`, ''].join('\n');
+  return [
+    first,
+    ...lines.map(({ at, text }) => `@${timeText(at)} ${text}`),
+    `play run ${timeText(run)}`,
+    '',
+  ].join('\n');
 }

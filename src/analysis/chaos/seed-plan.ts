@@ -2,7 +2,12 @@
 
 import { chaosOptions, variedOptions } from '#analysis/chaos/clusters.ts';
 import type { ChaosPlan } from '#analysis/chaos/run.ts';
-import { EVERY_FAULT, POINTS_MIX, SELDOM_FAULTS, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
+import {
+  EVERY_FAULT,
+  POINTS_MIX,
+  SELDOM_FAULTS,
+  type FaultMix,
+} from '#analysis/chaos/fault-plans/mix.ts';
 import { trafficOf, variedTraffic } from '#analysis/chaos/traffic-plan.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { RunOptions } from '#sim/run/options.ts';
@@ -17,7 +22,8 @@ const POINTS_TRAFFIC = { compactMs: 500, requireLeader: true } as const;
  * The faults of a seed if nothing else is asked for: all kinds at random; in every fourth seed what chance seldom
  * brings about, in one of eight every crash point.
  */
-export const mixOfSeed = (seed: number): FaultMix => (seed % 4 === 0 ? SELDOM_FAULTS : seed % 8 === 6 ? POINTS_MIX : EVERY_FAULT);
+export const mixOfSeed = (seed: number): FaultMix =>
+  seed % 4 === 0 ? SELDOM_FAULTS : seed % 8 === 6 ? POINTS_MIX : EVERY_FAULT;
 
 /** @param micros virtual time under faults */
 export function seedPlan(
@@ -34,5 +40,12 @@ export function seedPlan(
   const drawn = (isVaried ? variedOptions : chaosOptions)(seed, nodes, broken, profile);
   const options = isSeldom ? { ...drawn, snapshotCount: 50, snapshotCatchUpEntries: 10 } : drawn;
   const traffic = isVaried ? variedTraffic(seed) : trafficOf(seed);
-  return { seed, options, mix, micros, writers: WRITERS, traffic: isPoints ? { ...traffic, ...POINTS_TRAFFIC } : traffic };
+  return {
+    seed,
+    options,
+    mix,
+    micros,
+    writers: WRITERS,
+    traffic: isPoints ? { ...traffic, ...POINTS_TRAFFIC } : traffic,
+  };
 }

@@ -4,8 +4,17 @@
  * What comes out is checked by playing it.
  */
 
-import { FINAL_PROPERTIES, playChecked, type CheckedScenario } from '#analysis/chaos/checked-scenario.ts';
-import { firstLine, scenarioLines, scenarioText, type TimedLine } from '#analysis/chaos/scenario-lines.ts';
+import {
+  FINAL_PROPERTIES,
+  playChecked,
+  type CheckedScenario,
+} from '#analysis/chaos/checked-scenario.ts';
+import {
+  firstLine,
+  scenarioLines,
+  scenarioText,
+  type TimedLine,
+} from '#analysis/chaos/scenario-lines.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
@@ -78,7 +87,12 @@ class Shrinking {
         break;
       }
     }
-    return { text: this.#text(lines, endAt), commands: lines.length + this.#tail.length, violation, plays: this.#plays };
+    return {
+      text: this.#text(lines, endAt),
+      commands: lines.length + this.#tail.length,
+      violation,
+      plays: this.#plays,
+    };
   }
 
   /** Leaves out pieces, from halves down to single lines, until nothing more can go. */
@@ -89,7 +103,8 @@ class Shrinking {
       // From the end: later faults more often have nothing to do with it.
       for (let end = lines.length; end > 0 && this.#plays < PLAYS_MAX; end -= size) {
         const candidate = [...lines.slice(0, Math.max(0, end - size)), ...lines.slice(end)];
-        if (candidate.length === lines.length || this.#play(candidate, endAt) === undefined) continue;
+        if (candidate.length === lines.length || this.#play(candidate, endAt) === undefined)
+          continue;
         lines = candidate;
         isShorter = true;
       }
@@ -101,7 +116,13 @@ class Shrinking {
   /** Takes the profile's defaults for what does not matter. */
   #simplify(lines: readonly TimedLine[], endAt: number): void {
     const base = defaultRunOptions(this.#options.profile);
-    for (const name of ['storage', 'snapshotCount', 'snapshotCatchUpEntries', 'checkQuorum', 'preVote'] as const) {
+    for (const name of [
+      'storage',
+      'snapshotCount',
+      'snapshotCatchUpEntries',
+      'checkQuorum',
+      'preVote',
+    ] as const) {
       const before = this.#options;
       if (before[name] === base[name]) continue;
       this.#options = { ...before, [name]: base[name] };
@@ -110,7 +131,11 @@ class Shrinking {
   }
 
   #text(lines: readonly TimedLine[], endAt: number): string {
-    return scenarioText(firstLine(this.#finding.spec.seed, this.#options), [...lines, ...this.#tail], endAt);
+    return scenarioText(
+      firstLine(this.#finding.spec.seed, this.#options),
+      [...lines, ...this.#tail],
+      endAt,
+    );
   }
 
   /** The violation that playing these lines brings to light, if it is of the kind that is looked for. */
@@ -125,6 +150,8 @@ class Shrinking {
       atEnd: FINAL_PROPERTIES.has(property) ? 'mended' : 'nothing',
     };
     const { violations, failure } = playChecked(scenario, this.#newHost());
-    return failure === undefined ? violations.find((violation) => violation.property === property) : undefined;
+    return failure === undefined
+      ? violations.find((violation) => violation.property === property)
+      : undefined;
   }
 }

@@ -74,10 +74,21 @@ export function variedTraffic(seed: number): TrafficPlan {
 }
 
 /** What starts the clients. @param endpoints of all members */
-export function trafficCommands(plan: TrafficPlan, endpoints: readonly string[], seed: number): readonly Command[] {
+export function trafficCommands(
+  plan: TrafficPlan,
+  endpoints: readonly string[],
+  seed: number,
+): readonly Command[] {
   const rotated = (by: number): string =>
-    [...endpoints.slice(by % endpoints.length), ...endpoints.slice(0, by % endpoints.length)].join(',');
-  const start = (name: string, program: string, by: number, ...flags: readonly string[]): Command => ({
+    [...endpoints.slice(by % endpoints.length), ...endpoints.slice(0, by % endpoints.length)].join(
+      ',',
+    );
+  const start = (
+    name: string,
+    program: string,
+    by: number,
+    ...flags: readonly string[]
+  ): Command => ({
     type: 'start',
     process: name,
     client: name,
@@ -100,12 +111,30 @@ export function trafficCommands(plan: TrafficPlan, endpoints: readonly string[],
   ];
   return [
     ...Array.from({ length: plan.watchers }, (_, i) =>
-      start(`watcher${i}`, 'watcher', i, '--pause-ms', `${plan.watchPauseMs}`, ...(plan.requireLeader ? ['--require-leader', 'yes'] : [])),
+      start(
+        `watcher${i}`,
+        'watcher',
+        i,
+        '--pause-ms',
+        `${plan.watchPauseMs}`,
+        ...(plan.requireLeader ? ['--require-leader', 'yes'] : []),
+      ),
     ),
-    ...Array.from({ length: plan.clients }, (_, i) => start(`traffic${i}`, 'traffic', i, ...traffic(plan.mix, plan.pauseMs))),
-    ...Array.from({ length: plan.v2 }, (_, i) => start(`v2-${i}`, 'v2-traffic', i, '--seed', `${seed}`, '--pause-ms', `${plan.pauseMs}`)),
+    ...Array.from({ length: plan.clients }, (_, i) =>
+      start(`traffic${i}`, 'traffic', i, ...traffic(plan.mix, plan.pauseMs)),
+    ),
+    ...Array.from({ length: plan.v2 }, (_, i) =>
+      start(`v2-${i}`, 'v2-traffic', i, '--seed', `${seed}`, '--pause-ms', `${plan.pauseMs}`),
+    ),
     ...(plan.compactMs === 0
       ? []
-      : [start('compactor', 'traffic', 0, ...traffic(plan.compactsNewest ? 'compact-newest' : 'compact', plan.compactMs))]),
+      : [
+          start(
+            'compactor',
+            'traffic',
+            0,
+            ...traffic(plan.compactsNewest ? 'compact-newest' : 'compact', plan.compactMs),
+          ),
+        ]),
   ];
 }

@@ -14,7 +14,8 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function createChecks(): CompleteChecks {
   let checks: RunChecks | undefined;
-  const attached = (): RunChecks => assertDefined(checks, () => 'the checks of a course that has begun');
+  const attached = (): RunChecks =>
+    assertDefined(checks, () => 'the checks of a course that has begun');
   return {
     listener: {
       call: (client, number, event, at) => attached().listener.call(client, number, event, at),
@@ -39,6 +40,8 @@ export function completelyChecked(run: PlayedRun, property?: string): TargetOutc
   const checks = createChecks();
   const { sim, host } = beginCourse(run, checks);
   advanceTo(sim, host, simTime(run.until), (instant) => checks.look(sim, instant));
-  const found = checks.violations(sim, host).find((one) => property === undefined || one.property === property);
+  const found = checks
+    .violations(sim, host)
+    .find((one) => property === undefined || one.property === property);
   return found && { type: 'checked', property: found.property, at: found.at, createChecks };
 }

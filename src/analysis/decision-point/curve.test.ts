@@ -7,7 +7,11 @@ function sample(chance: (instant: number) => number, plan: Partial<CurvePlan> = 
   const whole = { first: evenly(1000, 10), end: 1000, each: 10, most: 300, ...plan };
   const asked: number[] = [];
   const steps = sampleCurve(whole);
-  for (let next = steps.next(); ; next = steps.next(Math.round(chance(asked.at(-1) ?? 0) * whole.each))) {
+  for (
+    let next = steps.next();
+    ;
+    next = steps.next(Math.round(chance(asked.at(-1) ?? 0) * whole.each))
+  ) {
     if (next.done === true) return { points: next.value, asked, step: steepest(next.value) };
     asked.push(next.value);
   }

@@ -52,7 +52,12 @@ export function steepest(points: readonly Point[]): Step | undefined {
  * Asks for instants, and between the two where the outcome became likelier most for one in the middle, until nothing
  * lies between them.
  */
-export function* sampleCurve({ first, end, each, most }: CurvePlan): Generator<number, readonly Point[], number> {
+export function* sampleCurve({
+  first,
+  end,
+  each,
+  most,
+}: CurvePlan): Generator<number, readonly Point[], number> {
   const known = new Map<number, Point>([[end, { instant: end, yes: each, of: each }]]);
   const sorted = (): readonly Point[] => [...known.values()].sort((a, b) => a.instant - b.instant);
   let left = Math.floor(most / each);
@@ -63,7 +68,8 @@ export function* sampleCurve({ first, end, each, most }: CurvePlan): Generator<n
   }
   for (; left > 0; left--) {
     const step = steepest(sorted());
-    if (step === undefined || step.rise < RISE_MIN || step.to.instant - step.from.instant < 2) break;
+    if (step === undefined || step.rise < RISE_MIN || step.to.instant - step.from.instant < 2)
+      break;
     const middle = (step.from.instant + step.to.instant) >> 1;
     known.set(middle, { instant: middle, yes: yield middle, of: each });
   }

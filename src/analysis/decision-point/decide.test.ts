@@ -13,7 +13,8 @@ function played(...lines: readonly string[]): PlayedRun {
   return { spec: loaded.spec, programs: PROGRAMS, base: undefined, until: loaded.end };
 }
 
-const ask = (run: PlayedRun, outcome: TargetOutcome, seed = 1, most = 120): Answer => decideAll({ run, outcome, seed, most });
+const ask = (run: PlayedRun, outcome: TargetOutcome, seed = 1, most = 120): Answer =>
+  decideAll({ run, outcome, seed, most });
 
 function decided(run: PlayedRun, outcome: TargetOutcome): DecisionPoint {
   const answer = ask(run, outcome);
@@ -21,7 +22,8 @@ function decided(run: PlayedRun, outcome: TargetOutcome): DecisionPoint {
   return answer;
 }
 
-const timeOf = (run: PlayedRun, type: string): number => run.spec.commands.find(({ command }) => command.type === type)?.at ?? NaN;
+const timeOf = (run: PlayedRun, type: string): number =>
+  run.spec.commands.find(({ command }) => command.type === type)?.at ?? NaN;
 
 const ELECTION = played(
   'play new --nodes 3 --seed 7',
@@ -40,7 +42,9 @@ describe('when an outcome was decided', () => {
     expect(fallenIn(run)).toBeUndefined();
     const outcome = completelyChecked(run);
     expect(outcome).toMatchObject({ property: 'stale-leader' });
-    expect(outcome && ask(run, outcome, 1, 30)).toMatchObject({ steps: [{ at: timeOf(run, 'isolate'), from: 0, to: 1 }] });
+    expect(outcome && ask(run, outcome, 1, 30)).toMatchObject({
+      steps: [{ at: timeOf(run, 'isolate'), from: 0, to: 1 }],
+    });
     expect(completelyChecked(run, 'election-safety')).toBeUndefined();
     expect(completelyChecked(played('play new --nodes 3 --seed 7', ...lines))).toBeUndefined();
   });
@@ -48,7 +52,12 @@ describe('when an outcome was decided', () => {
   it('an election: by the death of the leader, and by the timeouts that its followers had drawn when they began to follow', () => {
     const { steps, curves } = decided(ELECTION, FIRST);
     const [death, luck] = steps;
-    expect(death).toMatchObject({ line: 'untouched', at: timeOf(ELECTION, 'kill'), from: 0, to: 1 });
+    expect(death).toMatchObject({
+      line: 'untouched',
+      at: timeOf(ELECTION, 'kill'),
+      from: 0,
+      to: 1,
+    });
     expect(luck).toMatchObject({ line: 'recorded', interventions: [] });
     expect(luck?.at).toBeLessThan(1_000_000);
     expect(curves.map(({ line }) => line)).toEqual(['recorded', 'untouched']);
@@ -62,7 +71,9 @@ describe('when an outcome was decided', () => {
 
   it('an outcome that the run does not have is none', () => {
     expect(ask(ELECTION, { ...FIRST, member: 'etcd-2' })).toEqual({ type: 'absent' });
-    expect(ask(ELECTION, { type: 'guarantee', property: 'log-matching' })).toEqual({ type: 'absent' });
+    expect(ask(ELECTION, { type: 'guarantee', property: 'log-matching' })).toEqual({
+      type: 'absent',
+    });
   });
 
   it('a lost entry: by the cut behind which it was written', () => {
@@ -99,11 +110,22 @@ describe('when an outcome was decided', () => {
   });
 
   it('faults on single messages stay out of courses in which these were never sent', () => {
-    const lost = played('play new --nodes 3 --seed 7', 'play until "leader" --within 10s', 'play run 300ms');
+    const lost = played(
+      'play new --nodes 3 --seed 7',
+      'play until "leader" --within 10s',
+      'play run 300ms',
+    );
     const spec = {
       ...lost.spec,
-      commands: [{ at: 900_000, command: { type: 'message', event: 2 ** 40 + 5, action: 'drop', delayMicros: 0 } as const }],
+      commands: [
+        {
+          at: 900_000,
+          command: { type: 'message', event: 2 ** 40 + 5, action: 'drop', delayMicros: 0 } as const,
+        },
+      ],
     };
-    expect(decided({ ...lost, spec }, { type: 'leader', member: 'etcd-3', term: 2 }).type).toBe('decided');
+    expect(decided({ ...lost, spec }, { type: 'leader', member: 'etcd-3', term: 2 }).type).toBe(
+      'decided',
+    );
   });
 });

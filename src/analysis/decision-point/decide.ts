@@ -4,10 +4,21 @@
  * what chance decided; without the faults and the maintenance, what they did.
  */
 
-import { evenly, RISE_MIN, sampleCurve, steepest, type Point } from '#analysis/decision-point/curve.ts';
+import {
+  evenly,
+  RISE_MIN,
+  sampleCurve,
+  steepest,
+  type Point,
+} from '#analysis/decision-point/curve.ts';
 import { isIntervention } from '#analysis/decision-point/interventions.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
-import { courseOf, replaysFrom, type Line, type PlayedRun } from '#analysis/decision-point/replay.ts';
+import {
+  courseOf,
+  replaysFrom,
+  type Line,
+  type PlayedRun,
+} from '#analysis/decision-point/replay.ts';
 import { createPrng } from '#base/prng.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
@@ -89,11 +100,17 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
   const { instants, outcomeAt, commands } = course;
   const end = instants.length - 1;
   const [begin = Infinity, last = 0] = [instants[0], instants[end]];
-  const interventions = commands.filter(({ command, at }) => at > begin && at <= last && isIntervention(command, run.spec.options));
+  const interventions = commands.filter(
+    ({ command, at }) => at > begin && at <= last && isIntervention(command, run.spec.options),
+  );
   const draws = createPrng(seed, 'decided');
   const seeds = Array.from({ length: Math.max(...Object.values(EACH)) }, () => draws.nextUint32());
   let done = 0;
-  const play = function* (line: Line, first: readonly number[], share: number): Generator<Progress, readonly Point[], void> {
+  const play = function* (
+    line: Line,
+    first: readonly number[],
+    share: number,
+  ): Generator<Progress, readonly Point[], void> {
     // Each step in the search for the steepest place halves a stretch between two of the first instants.
     const places = first.length + Math.ceil(Math.log2((end + 1) / first.length + 1));
     const each = Math.max(1, Math.min(EACH[line], Math.floor(share / places)));
@@ -113,7 +130,10 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
   };
   const found: FoundLine[] = [];
   if (interventions.length > 0)
-    found.push(['untouched', yield* play('untouched', around(interventions, instants), Math.floor(most * UNTOUCHED_SHARE))]);
+    found.push([
+      'untouched',
+      yield* play('untouched', around(interventions, instants), Math.floor(most * UNTOUCHED_SHARE)),
+    ]);
   found.unshift(['recorded', yield* play('recorded', evenly(end, PLACES), most - done)]);
   return {
     type: 'decided',
@@ -128,9 +148,15 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
 }
 
 /** Numbers of the instants just before interventions and with them; of many interventions only some. */
-function around(interventions: readonly TimedCommand[], instants: readonly number[]): readonly number[] {
+function around(
+  interventions: readonly TimedCommand[],
+  instants: readonly number[],
+): readonly number[] {
   const times = [...new Set(interventions.map(({ at }) => at))];
-  const some = times.length <= INTERVENTIONS ? times : evenly(times.length, INTERVENTIONS).map((i) => times[i] ?? 0);
+  const some =
+    times.length <= INTERVENTIONS
+      ? times
+      : evenly(times.length, INTERVENTIONS).map((i) => times[i] ?? 0);
   return some.flatMap((at) => {
     const instant = instants.findIndex((time) => time >= at);
     return [instant, Math.max(0, instant - 1)];
@@ -155,13 +181,19 @@ function stepsOf(
         at,
         from: from ?? 0,
         to: to ?? 0,
-        interventions: interventions.filter((intervention) => intervention.at > before && intervention.at <= at),
+        interventions: interventions.filter(
+          (intervention) => intervention.at > before && intervention.at <= at,
+        ),
       },
     ];
   });
   // Of two that are as steep the one is first that is known more exactly.
-  const sorted = steps.toSorted((a, b) => b.to - b.from - (a.to - a.from) || a.at - a.before - (b.at - b.before));
-  return sorted.filter((step, i) => !sorted.slice(0, i).some(({ before, at }) => step.at > before && step.before < at));
+  const sorted = steps.toSorted(
+    (a, b) => b.to - b.from - (a.to - a.from) || a.at - a.before - (b.at - b.before),
+  );
+  return sorted.filter(
+    (step, i) => !sorted.slice(0, i).some(({ before, at }) => step.at > before && step.before < at),
+  );
 }
 
 /** Finds out at one go. @param told after each replay */

@@ -9,7 +9,15 @@ import type { TimedCommand } from '#sim/run/spec.ts';
 function commandOf(line: string): TimedCommand['command'] {
   const words = playWords(line);
   if (words === undefined || 'type' in words)
-    return { type: 'start', process: 'p', client: 'c', argv: line.split(' '), env: {}, stdin: undefined, columns: 0 };
+    return {
+      type: 'start',
+      process: 'p',
+      client: 'c',
+      argv: line.split(' '),
+      env: {},
+      stdin: undefined,
+      columns: 0,
+    };
   const parsed = parsePlay(words);
   if (parsed.type !== 'ok' || parsed.command.type !== 'world') throw new Error(line);
   return parsed.command.command;

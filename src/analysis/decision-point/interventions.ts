@@ -10,10 +10,19 @@ type Command = TimedCommand['command'];
 type Range = RunOptions['walLatency'];
 
 /** Commands of etcdctl that change the cluster or its history, and no single key. */
-const MAINTENANCE: ReadonlySet<string> = new Set(['compaction', 'compact', 'defrag', 'move-leader', 'member', 'downgrade']);
+const MAINTENANCE: ReadonlySet<string> = new Set([
+  'compaction',
+  'compact',
+  'defrag',
+  'move-leader',
+  'member',
+  'downgrade',
+]);
 /** Commands of etcdctl among whose words those above may stand for something else. */
 const ORDINARY: ReadonlySet<string> = new Set(
-  'get put del txn watch lease lock elect endpoint alarm snapshot auth user role check make-mirror version help'.split(' '),
+  'get put del txn watch lease lock elect endpoint alarm snapshot auth user role check make-mirror version help'.split(
+    ' ',
+  ),
 );
 
 export function isIntervention(command: Command, options: RunOptions): boolean {
@@ -29,13 +38,29 @@ export function isIntervention(command: Command, options: RunOptions): boolean {
     case 'message':
       return true;
     case 'link': {
-      const { cut, latency, loss = 0, duplicate = 0, reorder = 0, bandwidth = 0 } = command.settings;
-      return cut === true || isSlower(latency, options.peerLatency) || loss + duplicate + reorder + bandwidth > 0;
+      const {
+        cut,
+        latency,
+        loss = 0,
+        duplicate = 0,
+        reorder = 0,
+        bandwidth = 0,
+      } = command.settings;
+      return (
+        cut === true ||
+        isSlower(latency, options.peerLatency) ||
+        loss + duplicate + reorder + bandwidth > 0
+      );
     }
     case 'disk': {
       const { walLatency, backendLatency, full, failFsync, tear, corrupt } = command.settings;
-      const isBroken = full === true || failFsync === true || typeof tear === 'number' || corrupt !== undefined;
-      return isBroken || isSlower(walLatency, options.walLatency) || isSlower(backendLatency, options.backendLatency);
+      const isBroken =
+        full === true || failFsync === true || typeof tear === 'number' || corrupt !== undefined;
+      return (
+        isBroken ||
+        isSlower(walLatency, options.walLatency) ||
+        isSlower(backendLatency, options.backendLatency)
+      );
     }
     case 'clock':
       return (command.rate ?? 1) !== 1 || (command.jumpMicros ?? 0) !== 0;
@@ -46,10 +71,13 @@ export function isIntervention(command: Command, options: RunOptions): boolean {
   }
 }
 
-const isSlower = (range: Range | undefined, usual: Range): boolean => range !== undefined && range.maxMicros > usual.maxMicros;
+const isSlower = (range: Range | undefined, usual: Range): boolean =>
+  range !== undefined && range.maxMicros > usual.maxMicros;
 
 function isMaintenance([program, ...words]: readonly string[]): boolean {
   if (program !== 'etcdctl') return false;
   const name = words.find((word) => MAINTENANCE.has(word) || ORDINARY.has(word));
-  return name !== undefined && MAINTENANCE.has(name) && !(name === 'member' && words.includes('list'));
+  return (
+    name !== undefined && MAINTENANCE.has(name) && !(name === 'member' && words.includes('list'))
+  );
 }

@@ -15,11 +15,21 @@ export type TargetOutcome =
   /** A guarantee fell. */
   | { readonly type: 'guarantee'; readonly property: Property }
   /** The complete checks find a guarantee broken, as they did in the run at a virtual time (µs). */
-  | { readonly type: 'checked'; readonly property: Property; readonly at: number; readonly createChecks: () => CompleteChecks }
+  | {
+      readonly type: 'checked';
+      readonly property: Property;
+      readonly at: number;
+      readonly createChecks: () => CompleteChecks;
+    }
   /** Of all who led in this term or a later one, the member was the first. */
   | { readonly type: 'leader'; readonly member: string; readonly term: number }
   /** What was committed at the index is this entry, or another one. */
-  | { readonly type: 'entry'; readonly index: number; readonly term: number; readonly fate: 'kept' | 'lost' }
+  | {
+      readonly type: 'entry';
+      readonly index: number;
+      readonly term: number;
+      readonly fate: 'kept' | 'lost';
+    }
   /** A client's program ended with an error. */
   | { readonly type: 'failed'; readonly process: string }
   /** A call of a program that goes on ended with an error. */
@@ -45,13 +55,16 @@ type Predicate = ConditionSetup['predicate'];
 const isAboutChecks = (asked: Predicate): boolean =>
   asked.type === 'violated' ||
   (asked.type === 'not' && isAboutChecks(asked.operand)) ||
-  ((asked.type === 'and' || asked.type === 'or') && (isAboutChecks(asked.left) || isAboutChecks(asked.right)));
+  ((asked.type === 'and' || asked.type === 'or') &&
+    (isAboutChecks(asked.left) || isAboutChecks(asked.right)));
 
 /**
  * Whether guarantees are watched for it: then what came before counts, and the run has to be heard from its beginning.
  */
 export const hasChecks = (outcome: TargetOutcome): boolean =>
-  outcome.type === 'guarantee' || outcome.type === 'checked' || (outcome.type === 'condition' && isAboutChecks(outcome.condition));
+  outcome.type === 'guarantee' ||
+  outcome.type === 'checked' ||
+  (outcome.type === 'condition' && isAboutChecks(outcome.condition));
 
 /** Mutable; one for each course of a run. */
 export class OutcomeWatch {
@@ -67,9 +80,16 @@ export class OutcomeWatch {
     this.#outcome = outcome;
     const { type } = outcome;
     if (type === 'checked') this.#complete = outcome.createChecks();
-    else if (hasChecks(outcome)) this.#checks = new LiveChecks(() => this.#sim, profile, { keeps: false, clockRateMax: 1 });
-    const violations = (): readonly string[] => this.#checks?.board.violations.map(({ property }) => property) ?? [];
-    if (type === 'condition') this.#condition = new Condition({ predicate: outcome.condition, since: 'first-look', violations });
+    else if (hasChecks(outcome))
+      this.#checks = new LiveChecks(() => this.#sim, profile, { keeps: false, clockRateMax: 1 });
+    const violations = (): readonly string[] =>
+      this.#checks?.board.violations.map(({ property }) => property) ?? [];
+    if (type === 'condition')
+      this.#condition = new Condition({
+        predicate: outcome.condition,
+        since: 'first-look',
+        violations,
+      });
   }
 
   /** What the world must tell. */
@@ -80,7 +100,8 @@ export class OutcomeWatch {
       call: (client, number, event) => {
         if (client.name !== outcome.client || number !== outcome.call) return;
         if (event.type === 'end') this.#refused = event.code !== 0;
-        else if (event.type === 'refused' || event.type === 'broken' || event.type === 'cancel') this.#refused = true;
+        else if (event.type === 'refused' || event.type === 'broken' || event.type === 'cancel')
+          this.#refused = true;
       },
     };
   }
@@ -109,12 +130,16 @@ export class OutcomeWatch {
     const outcome = this.#outcome;
     switch (outcome.type) {
       case 'guarantee':
-        return this.#checks?.board.standing(outcome.property)?.violation === undefined ? undefined : true;
+        return this.#checks?.board.standing(outcome.property)?.violation === undefined
+          ? undefined
+          : true;
       case 'leader':
         return firstLeader(sim, outcome);
       case 'entry': {
         const term = committedTerm(sim, host, outcome.index);
-        return term === undefined ? undefined : (term === outcome.term) === (outcome.fate === 'kept');
+        return term === undefined
+          ? undefined
+          : (term === outcome.term) === (outcome.fate === 'kept');
       }
       case 'failed': {
         const end = sim.core.exits.get(outcome.process);
@@ -132,7 +157,11 @@ export class OutcomeWatch {
   endsSo(sim: Simulator, host: EtcdHost): boolean {
     const outcome = this.#outcome;
     if (outcome.type !== 'checked') return this.holds(sim, host);
-    return this.#complete?.violations(sim, host).some(({ property }) => property === outcome.property) === true;
+    return (
+      this.#complete
+        ?.violations(sim, host)
+        .some(({ property }) => property === outcome.property) === true
+    );
   }
 
   /** Whether a condition holds now; false for any other outcome. */
@@ -144,14 +173,24 @@ export class OutcomeWatch {
       if (look.type === 'value') return look.holds;
       for (const question of look.questions) {
         const slot = sim.core.slots[question.actor - 1];
-        condition.answer(question, slot !== undefined && isRunning(slot) ? host.inspect(question.actor, question.inspection) : undefined);
+        condition.answer(
+          question,
+          slot !== undefined && isRunning(slot)
+            ? host.inspect(question.actor, question.inspection)
+            : undefined,
+        );
       }
     }
   }
 }
 
-function firstLeader(sim: Simulator, { member, term }: { readonly member: string; readonly term: number }): boolean | undefined {
-  const leaders = sim.core.slots.filter((slot) => isRunning(slot) && slot.status?.role === 'leader' && slot.status.term >= term);
+function firstLeader(
+  sim: Simulator,
+  { member, term }: { readonly member: string; readonly term: number },
+): boolean | undefined {
+  const leaders = sim.core.slots.filter(
+    (slot) => isRunning(slot) && slot.status?.role === 'leader' && slot.status.term >= term,
+  );
   const first = leaders.toSorted((a, b) => (a.status?.term ?? 0) - (b.status?.term ?? 0))[0];
   return first === undefined ? undefined : first.name === member;
 }
@@ -168,6 +207,8 @@ function committedTerm(sim: Simulator, host: EtcdHost, index: number): number | 
 
 /** Term of the entry that a running member has at an index; undefined if its log has none there. */
 export function termAt(host: EtcdHost, actor: number, index: number): number | undefined {
-  const log = host.inspect(actor, { type: 'log', from: index, to: index }) as unknown as LogAnswer | undefined; // what the question is answered with
+  const log = host.inspect(actor, { type: 'log', from: index, to: index }) as unknown as
+    | LogAnswer
+    | undefined; // what the question is answered with
   return log?.cells[0]?.term;
 }

@@ -2,7 +2,13 @@
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
-import { hasChecks, termAt, OutcomeWatch, type EtcdHost, type TargetOutcome } from '#analysis/decision-point/outcome.ts';
+import {
+  hasChecks,
+  termAt,
+  OutcomeWatch,
+  type EtcdHost,
+  type TargetOutcome,
+} from '#analysis/decision-point/outcome.ts';
 import { isIntervention } from '#analysis/decision-point/interventions.ts';
 import { eventId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -59,25 +65,38 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
   const watch = new OutcomeWatch(outcome, run.spec.options.profile);
   const { sim, host } = beginCourse(run, watch);
   const instants: number[] = [];
-  const commandsTo = (at: number): readonly TimedCommand[] => run.spec.commands.filter((command) => command.at <= at);
+  const commandsTo = (at: number): readonly TimedCommand[] =>
+    run.spec.commands.filter((command) => command.at <= at);
   let begun = outcome.type !== 'entry';
   // A condition is there from when on it holds to the end.
   let since: number | undefined;
-  for (let next = sim.nextStepAt(); next !== undefined && next <= run.until; next = sim.nextStepAt()) {
+  for (
+    let next = sim.nextStepAt();
+    next !== undefined && next <= run.until;
+    next = sim.nextStepAt()
+  ) {
     const instant = runNextStep(sim, host);
     if (instant === undefined) break;
     // Before an entry was written there is nothing that could be lost.
-    begun ||= outcome.type === 'entry' && sim.core.slots.some(({ actor }) => termAt(host, actor, outcome.index) === outcome.term);
+    begun ||=
+      outcome.type === 'entry' &&
+      sim.core.slots.some(({ actor }) => termAt(host, actor, outcome.index) === outcome.term);
     if (begun) instants.push(sim.played);
     const came = watch.look(sim, host, instant);
-    if (came !== undefined) return came ? { instants, outcomeAt: sim.played, commands: commandsTo(sim.played) } : undefined;
+    if (came !== undefined)
+      return came
+        ? { instants, outcomeAt: sim.played, commands: commandsTo(sim.played) }
+        : undefined;
     since = watch.holds(sim, host) ? (since ?? instants.length) : undefined;
   }
   if (outcome.type === 'checked') since = instants.filter((at) => at <= outcome.at).length;
   if (since === undefined) return undefined;
   const commands = commandsTo(run.until);
   // A condition may go on holding only because of a later fault: a member stays dead since its disk was wiped.
-  const last = outcome.type === 'condition' ? commands.findLast(({ command }) => isIntervention(command, run.spec.options)) : undefined;
+  const last =
+    outcome.type === 'condition'
+      ? commands.findLast(({ command }) => isIntervention(command, run.spec.options))
+      : undefined;
   const count = Math.max(since, instants.findIndex((at) => at >= (last?.at ?? 0)) + 1);
   return { instants: instants.slice(0, count), outcomeAt: instants[since - 1] ?? 0, commands };
 }
@@ -85,16 +104,25 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
 /** The first guarantee that falls in a run, or a certain one if it does; undefined if none does. */
 export function fallenIn(run: PlayedRun, property?: string): Property | undefined {
   const seen: { sim?: Simulator } = {};
-  const checks = new LiveChecks(() => seen.sim, run.spec.options.profile, { keeps: false, clockRateMax: 1 });
+  const checks = new LiveChecks(() => seen.sim, run.spec.options.profile, {
+    keeps: false,
+    clockRateMax: 1,
+  });
   const { sim, host } = beginCourse(run, checks);
   seen.sim = sim;
-  for (let next = sim.nextStepAt(); next !== undefined && next <= run.until; next = sim.nextStepAt()) {
+  for (
+    let next = sim.nextStepAt();
+    next !== undefined && next <= run.until;
+    next = sim.nextStepAt()
+  ) {
     for (const { actor } of runNextStep(sim, host)?.work ?? []) {
       const slot = sim.core.slots[actor - 1];
       if (slot !== undefined) checks.look(sim.played, slot);
     }
   }
-  return checks.board.violations.find((found) => property === undefined || found.property === property)?.property;
+  return checks.board.violations.find(
+    (found) => property === undefined || found.property === property,
+  )?.property;
 }
 
 export interface Replay {
@@ -108,7 +136,10 @@ export interface Replay {
  * Plays the run on from an instant with the luck of one seed after another.
  * @returns whether the outcome came again with a seed
  */
-export function replaysFrom({ run, course, outcome, line }: Replay, at: number): (seed: number) => boolean {
+export function replaysFrom(
+  { run, course, outcome, line }: Replay,
+  at: number,
+): (seed: number) => boolean {
   const played = { ...run, spec: { ...run.spec, commands: course.commands } };
   let there: Checkpoint | undefined;
   return (seed) => {
@@ -130,17 +161,31 @@ interface PropertyStatus {
 }
 
 /** Takes another course from where the run stands. */
-function playOn({ run, course, outcome, line }: Replay, { sim, host, watch }: PropertyStatus, seed: number): boolean {
+function playOn(
+  { run, course, outcome, line }: Replay,
+  { sim, host, watch }: PropertyStatus,
+  seed: number,
+): boolean {
   const { spec } = run;
   const next = (): number => sim.nextStepAt() ?? Infinity;
   const { slots } = sim.core;
   // A message that was sent later is another one in another course.
   const isThere = ({ command }: TimedCommand): boolean =>
-    command.type !== 'message' || slots.some(({ actor, nextEvent }) => isEventBefore(command.event, actor, nextEvent));
-  sim.divert(seed, (timed) => isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)));
+    command.type !== 'message' ||
+    slots.some(({ actor, nextEvent }) => isEventBefore(command.event, actor, nextEvent));
+  sim.divert(
+    seed,
+    (timed) =>
+      isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)),
+  );
   for (const { actor } of slots) host.machine(actor)?.reseed(seed);
   const later = (course.instants.at(-1) ?? sim.now) + LONGER * spec.options.electionMicros;
-  const end = outcome.type === 'condition' ? run.until : outcome.type === 'checked' ? Math.max(run.until, later) : later;
+  const end =
+    outcome.type === 'condition'
+      ? run.until
+      : outcome.type === 'checked'
+        ? Math.max(run.until, later)
+        : later;
   while (next() <= end) {
     const instant = runNextStep(sim, host);
     const came = instant && watch.look(sim, host, instant);
@@ -150,15 +195,22 @@ function playOn({ run, course, outcome, line }: Replay, { sim, host, watch }: Pr
   return watch.endsSo(sim, host);
 }
 
-const isEventBefore = (event: number, actor: number, next: number): boolean => event >= eventId(actor, 0) && event < eventId(actor, next);
+const isEventBefore = (event: number, actor: number, next: number): boolean =>
+  event >= eventId(actor, 0) && event < eventId(actor, next);
 
 /** What the run itself wrote into its trace after one instant and up to another (virtual µs). */
-export function recordsBetween(run: PlayedRun, after: number, to: number): { readonly sim: Simulator; readonly records: readonly Bytes[] } {
+export function recordsBetween(
+  run: PlayedRun,
+  after: number,
+  to: number,
+): { readonly sim: Simulator; readonly records: readonly Bytes[] } {
   const records: Bytes[] = [];
   const { sim, host } = beginCourse(run, { listener: {} });
   for (let next = sim.nextStepAt(); next !== undefined && next <= to; next = sim.nextStepAt()) {
     runNextStep(sim, host);
-    if (sim.played > after) for (const block of sim.core.trace.blocksAt(sim.played)) forEachRecord(block, (record) => records.push(record));
+    if (sim.played > after)
+      for (const block of sim.core.trace.blocksAt(sim.played))
+        forEachRecord(block, (record) => records.push(record));
   }
   return { sim, records };
 }

@@ -14,7 +14,10 @@ const log = (name: string, ...lines: readonly (readonly [number, string])[]) => 
   name: `${name}.log`,
   bytes: utf8(
     lines
-      .map(([second, text]) => `2024-05-06T07:08:${second.toFixed(3).padStart(6, '0')}Z\tinfo\tetcdserver/server.go:1\t${text}\n`)
+      .map(
+        ([second, text]) =>
+          `2024-05-06T07:08:${second.toFixed(3).padStart(6, '0')}Z\tinfo\tetcdserver/server.go:1\t${text}\n`,
+      )
       .join(''),
   ),
 });
@@ -43,14 +46,26 @@ describe('logs of a cluster', () => {
   });
 
   it('written anew by jq lead to the lines with the messages', () => {
-    const entry = { level: 'info', ts: '2024-05-06T07:08:09.101Z', caller: 'etcdserver/zap_raft.go:77', msg: 'a1 became leader at term 7' };
+    const entry = {
+      level: 'info',
+      ts: '2024-05-06T07:08:09.101Z',
+      caller: 'etcdserver/zap_raft.go:77',
+      msg: 'a1 became leader at term 7',
+    };
     const text = `{\n${JSON.stringify(entry, null, 2)}\n${JSON.stringify({ ...entry, msg: 'x' }, null, 2)}\n`;
     const { events } = tellAll([{ name: 'etcd.log', bytes: utf8(text) }]);
-    expect(events.map(({ what, lines }) => [what, lines])).toEqual([['leader', [{ file: 0, line: 6 }]]]);
+    expect(events.map(({ what, lines }) => [what, lines])).toEqual([
+      ['leader', [{ file: 0, line: 6 }]],
+    ]);
   });
 
   it('tell a kill where the others saw a connection break and the log ends without a word', () => {
-    const first = log('first', [1, named('first', A)], [2, `${A} became leader at term 5`], [9, 'compact tree index']);
+    const first = log(
+      'first',
+      [1, named('first', A)],
+      [2, `${A} became leader at term 5`],
+      [9, 'compact tree index'],
+    );
     const second = log(
       'second',
       [1, named('second', B)],
@@ -71,8 +86,16 @@ describe('logs of a cluster', () => {
   });
 
   it('tell a crash from a stop in order, with the lines of both the cause and the election', () => {
-    const first = log('first', [1, named('first', A)], [2, `${A} became leader at term 5`], [9, 'panic: no space left on device']);
-    const { events, successions } = tellAll([first, log('second', [1, named('second', B)], [11, `${B} became leader at term 6`])]);
+    const first = log(
+      'first',
+      [1, named('first', A)],
+      [2, `${A} became leader at term 5`],
+      [9, 'panic: no space left on device'],
+    );
+    const { events, successions } = tellAll([
+      first,
+      log('second', [1, named('second', B)], [11, `${B} became leader at term 6`]),
+    ]);
     expect(events[1]).toMatchObject({ what: 'stop', isCrash: true });
     expect(successions[1]).toMatchObject({
       cause: { type: 'crashed' },
@@ -84,15 +107,27 @@ describe('logs of a cluster', () => {
   });
 
   it('keep lost elections apart that had a leader between them', () => {
-    const [asks, follows] = [`${A} is starting a new election at term 5`, `raft.node: ${A} elected leader ${B} at term 5`];
-    expect(tellAll([log('first', [1, asks], [2, asks], [3, follows], [50, asks])]).elections.map(({ tries }) => tries)).toEqual([2, 1]);
+    const [asks, follows] = [
+      `${A} is starting a new election at term 5`,
+      `raft.node: ${A} elected leader ${B} at term 5`,
+    ];
+    expect(
+      tellAll([log('first', [1, asks], [2, asks], [3, follows], [50, asks])]).elections.map(
+        ({ tries }) => tries,
+      ),
+    ).toEqual([2, 1]);
   });
 
   it('tell a frozen leader from one whose disk is slow', () => {
     const late = `leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk\t{"to": "${B}", "exceeded-duration": "4.8s"}`;
     const leader = [1, named('first', A)] as const;
-    expect(told(log('first', leader, [9, late]))).toEqual(['04.000Z freeze first', '09.000Z thaw first']);
-    expect(told(log('first', leader, [9, late], [9.1, 'slow fdatasync\t{"took": "5s"}']))).toEqual(['04.000Z disk-slow first']);
+    expect(told(log('first', leader, [9, late]))).toEqual([
+      '04.000Z freeze first',
+      '09.000Z thaw first',
+    ]);
+    expect(told(log('first', leader, [9, late], [9.1, 'slow fdatasync\t{"took": "5s"}']))).toEqual([
+      '04.000Z disk-slow first',
+    ]);
   });
 
   it('tell changes of the membership once, and not those that a member applies again as it starts', () => {
@@ -105,8 +140,16 @@ describe('logs of a cluster', () => {
       [5, configuration(A, [A, B, C])],
       [8, configuration(A, [A, C])],
     );
-    const second = log('second', [1, configuration(B, [A, B])], [2, named('second', B)], [5.01, configuration(B, [A, B, C])]);
-    expect(told(first, second)).toEqual([`05.000Z member-add ${C}`, '08.000Z member-remove second']);
+    const second = log(
+      'second',
+      [1, configuration(B, [A, B])],
+      [2, named('second', B)],
+      [5.01, configuration(B, [A, B, C])],
+    );
+    expect(told(first, second)).toEqual([
+      `05.000Z member-add ${C}`,
+      '08.000Z member-remove second',
+    ]);
     const third = log(
       'third',
       [9, 'restarting local member\t{"local-member-id": "c3"}'],
@@ -126,11 +169,17 @@ describe('logs of a cluster', () => {
     };
     expect(problem('')).toEqual({ type: 'empty' });
     expect(problem(' \r\n')).toEqual({ type: 'empty' });
-    expect(problem('{"level":"info","ts":"2024-05-06T07:08:09Z","caller":"proxy/main.go:3","msg":"started"}\n')).toEqual({
+    expect(
+      problem(
+        '{"level":"info","ts":"2024-05-06T07:08:09Z","caller":"proxy/main.go:3","msg":"started"}\n',
+      ),
+    ).toEqual({
       type: 'no-log',
       kind: undefined,
     });
-    expect(problem('2024/05/06 07:08:09 listening\npanic: index out of range\n')).toMatchObject({ type: 'no-log' });
+    expect(problem('2024/05/06 07:08:09 listening\npanic: index out of range\n')).toMatchObject({
+      type: 'no-log',
+    });
     expect(problem('<!DOCTYPE html><html></html>')).toEqual({ type: 'no-log', kind: 'page' });
   });
 
@@ -139,7 +188,8 @@ describe('logs of a cluster', () => {
     const bytes = utf8(line.repeat(Math.ceil(3_000_000 / line.length)));
     const steps = analyzeIncident([{ name: 'a.log', bytes }], 2024);
     const seen: number[] = [];
-    for (let step = steps.next(); step.done !== true; step = steps.next()) seen.push(step.value.characters);
+    for (let step = steps.next(); step.done !== true; step = steps.next())
+      seen.push(step.value.characters);
     expect(seen.length).toBeGreaterThan(2);
     expect(seen.at(-1)).toBe(bytes.length);
     expect(LOG_BYTES_MAX).toBeGreaterThan(100_000_000);
@@ -149,7 +199,12 @@ describe('logs of a cluster', () => {
 describe('the lane of a member', () => {
   it('is what happened to it, whatever it takes itself for meanwhile', () => {
     const asks = (term: number): string => `${B} is starting a new election at term ${term}`;
-    const first = log('first', [1, named('first', A)], [2, `${A} became leader at term 5`], [30, 'compact tree index']);
+    const first = log(
+      'first',
+      [1, named('first', A)],
+      [2, `${A} became leader at term 5`],
+      [30, 'compact tree index'],
+    );
     const second = log(
       'second',
       [1, named('second', B)],

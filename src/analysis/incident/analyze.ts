@@ -9,7 +9,12 @@ import { findLanes } from '#analysis/incident/lanes.ts';
 import { findElections, findLeaderships } from '#analysis/incident/leaders.ts';
 import { findLives } from '#analysis/incident/process-events.ts';
 import { findSpeakers } from '#analysis/incident/log/members.ts';
-import { readLogs, type GivenLog, type ReadingProgress, type ReadLogs } from '#analysis/incident/log/read-logs.ts';
+import {
+  readLogs,
+  type GivenLog,
+  type ReadingProgress,
+  type ReadLogs,
+} from '#analysis/incident/log/read-logs.ts';
 import { eventOf, LogRecord } from '#analysis/incident/record.ts';
 import { findStalls } from '#analysis/incident/stalls.ts';
 import { findVanished } from '#analysis/incident/unreachable.ts';
@@ -17,13 +22,18 @@ import { findVanished } from '#analysis/incident/unreachable.ts';
 /** Milliseconds: etcd's default. */
 const ELECTION_TIMEOUT = 1000;
 
-export type ToldIncident = { readonly type: 'ok'; readonly incident: Incident } | Extract<ReadLogs, { readonly type: 'error' }>;
+export type ToldIncident =
+  | { readonly type: 'ok'; readonly incident: Incident }
+  | Extract<ReadLogs, { readonly type: 'error' }>;
 
 /**
  * Reads files of logs, of one member or all, and tells what happened. Each step says how far it is; whoever has enough
  * stops asking for the next one.
  */
-export function* analyzeIncident(given: readonly GivenLog[], year: number): Generator<ReadingProgress, ToldIncident> {
+export function* analyzeIncident(
+  given: readonly GivenLog[],
+  year: number,
+): Generator<ReadingProgress, ToldIncident> {
   const read = yield* readLogs(given, year);
   return read.type === 'error' ? read : { type: 'ok', incident: tell(read) };
 }
@@ -35,16 +45,25 @@ function tell(read: Extract<ReadLogs, { readonly type: 'ok' }>): Incident {
   const clocks = compareClocks(speakers.signs);
   const signs = byOneClock(speakers.signs, clocks);
   const starts = signs.flatMap(({ told }) => (told.type === 'start' ? [told] : []));
-  const electionTimeout = starts.find((start) => start.electionTimeout !== undefined)?.electionTimeout ?? ELECTION_TIMEOUT;
+  const electionTimeout =
+    starts.find((start) => start.electionTimeout !== undefined)?.electionTimeout ??
+    ELECTION_TIMEOUT;
   const record = new LogRecord(signs, speakers, electionTimeout);
   const leaderships = findLeaderships(record);
   const changes = findChanges(record);
   const running = [...findLives(record), ...findStalls(record), ...changes].toSorted(byTime);
-  const reached = [...running, ...findCuts(record, { leaderships, events: running })].toSorted(byTime);
+  const reached = [...running, ...findCuts(record, { leaderships, events: running })].toSorted(
+    byTime,
+  );
   const leaders = leaderships.map(({ term, leader, at, from, signs: lines }) =>
     eventOf('leader', leader, lines, { at, from, term, isSuggested: false }),
   );
-  const events = [...reached, ...findVanished(record, leaderships, reached), ...findAlarms(record), ...leaders].toSorted(byTime);
+  const events = [
+    ...reached,
+    ...findVanished(record, leaderships, reached),
+    ...findAlarms(record),
+    ...leaders,
+  ].toSorted(byTime);
   const [from, to] = [signs[0]?.at ?? 0, signs.at(-1)?.at ?? 0];
   return {
     files: read.files,
@@ -54,7 +73,9 @@ function tell(read: Extract<ReadLogs, { readonly type: 'ok' }>): Incident {
     elections: findElections(record),
     successions: findSuccessions(record, leaderships, events),
     electionTimeout,
-    version: signs.flatMap(({ told }) => ('version' in told && told.version !== undefined ? [told.version] : []))[0],
+    version: signs.flatMap(({ told }) =>
+      'version' in told && told.version !== undefined ? [told.version] : [],
+    )[0],
     initial: firstMembers(record, changes),
     from,
     to,

@@ -10,7 +10,9 @@ const NOTES = { name: 'notes.txt', bytes: utf8('Dear reader,\n') };
 const LEADER = '2024-05-06T07:08:09.000Z\tinfo\tetcdserver/raft.go:1\ta1 became leader at term 5';
 const LOG = {
   name: 'a.log',
-  bytes: utf8(`something else\r\n${LEADER}\r\n2024-05-06T07:08:19.000Z\tinfo\tmvcc/index.go:1\tcompact tree index\r\n`),
+  bytes: utf8(
+    `something else\r\n${LEADER}\r\n2024-05-06T07:08:19.000Z\tinfo\tmvcc/index.go:1\tcompact tree index\r\n`,
+  ),
 };
 
 function answer(given: readonly GivenLog[]): IncidentAnswer {
@@ -25,12 +27,27 @@ describe('logs that are brought', () => {
     const told = answer([LOG]);
     const ref = told.type === 'told' ? told.incident.events[0]?.lines[0] : undefined;
     expect(ref).toEqual({ file: 0, line: 2 });
-    expect(told).toMatchObject({ type: 'told', passedOver: [], quotes: { [ref === undefined ? '' : lineKey(ref)]: LEADER } });
+    expect(told).toMatchObject({
+      type: 'told',
+      passedOver: [],
+      quotes: { [ref === undefined ? '' : lineKey(ref)]: LEADER },
+    });
   });
 
   it('are read without the files beside them that are none', () => {
-    expect(answer([NOTES, LOG])).toMatchObject({ type: 'told', passedOver: ['notes.txt'], quotes: { '0:2': LEADER } });
-    expect(answer([NOTES])).toMatchObject({ type: 'error', file: 'notes.txt', problem: { type: 'no-log' } });
-    expect(answer([NOTES, { ...NOTES, name: 'b.txt' }])).toMatchObject({ type: 'error', file: 'b.txt' });
+    expect(answer([NOTES, LOG])).toMatchObject({
+      type: 'told',
+      passedOver: ['notes.txt'],
+      quotes: { '0:2': LEADER },
+    });
+    expect(answer([NOTES])).toMatchObject({
+      type: 'error',
+      file: 'notes.txt',
+      problem: { type: 'no-log' },
+    });
+    expect(answer([NOTES, { ...NOTES, name: 'b.txt' }])).toMatchObject({
+      type: 'error',
+      file: 'b.txt',
+    });
   });
 });

@@ -19,12 +19,21 @@ export type IncidentAnswer =
  * Tells what happened with the lines that say so. Among several files those that are no logs are passed over.
  * @param year of times that have none
  */
-export function* answerLogs(given: readonly GivenLog[], year: number): Generator<ReadingProgress, IncidentAnswer> {
+export function* answerLogs(
+  given: readonly GivenLog[],
+  year: number,
+): Generator<ReadingProgress, IncidentAnswer> {
   let logs = given;
   const passedOver: string[] = [];
   for (;;) {
     const told = yield* analyzeIncident(logs, year);
-    if (told.type === 'ok') return { type: 'told', incident: told.incident, quotes: yield* quoteLines(logs, told.incident), passedOver };
+    if (told.type === 'ok')
+      return {
+        type: 'told',
+        incident: told.incident,
+        quotes: yield* quoteLines(logs, told.incident),
+        passedOver,
+      };
     const { file, problem } = told;
     if (logs.length === 1 || (problem.type !== 'no-log' && problem.type !== 'empty')) return told;
     passedOver.push(file);

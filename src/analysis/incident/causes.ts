@@ -4,7 +4,9 @@ import type { ElectionCause, IncidentEvent, Succession } from '#analysis/inciden
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import { within, type LogRecord } from '#analysis/incident/record.ts';
 
-const CAUSES: Partial<Record<IncidentEvent['what'], 'killed' | 'removed' | 'cut' | 'frozen' | 'slow-disk'>> = {
+const CAUSES: Partial<
+  Record<IncidentEvent['what'], 'killed' | 'removed' | 'cut' | 'frozen' | 'slow-disk'>
+> = {
   kill: 'killed',
   'member-remove': 'removed',
   cut: 'cut',
@@ -14,10 +16,20 @@ const CAUSES: Partial<Record<IncidentEvent['what'], 'killed' | 'removed' | 'cut'
 
 type Cause = Pick<Succession, 'cause' | 'isSuggested' | 'lines'>;
 
-const because = (cause: ElectionCause, { isSuggested, lines }: IncidentEvent): Cause => ({ cause, isSuggested, lines });
+const because = (cause: ElectionCause, { isSuggested, lines }: IncidentEvent): Cause => ({
+  cause,
+  isSuggested,
+  lines,
+});
 
-function causeOf(record: LogRecord, before: Leadership | undefined, leadership: Leadership, events: readonly IncidentEvent[]): Cause {
-  if (leadership.term <= (before?.term ?? 0)) return { cause: { type: 'anew' }, isSuggested: false, lines: [] };
+function causeOf(
+  record: LogRecord,
+  before: Leadership | undefined,
+  leadership: Leadership,
+  events: readonly IncidentEvent[],
+): Cause {
+  if (leadership.term <= (before?.term ?? 0))
+    return { cause: { type: 'anew' }, isSuggested: false, lines: [] };
   const forced = within(events, before?.at ?? -Infinity, leadership.at).find(
     ({ member, isForced }) => member === leadership.leader && isForced === true,
   );
@@ -28,29 +40,50 @@ function causeOf(record: LogRecord, before: Leadership | undefined, leadership: 
   const own = within(events, before.at, leadership.at).filter(({ member }) => member === leader);
   // Raft's lines of 3.4 have whole seconds: a hand-over may seem to come before the signal that caused it.
   const latest = leadership.signs[0]?.to ?? leadership.at;
-  const stop = within(events, before.at, latest).findLast(({ what, member }) => what === 'stop' && member === leader);
+  const stop = within(events, before.at, latest).findLast(
+    ({ what, member }) => what === 'stop' && member === leader,
+  );
   const handed = within(record.all('handed-over'), leadership.at - 2 * timeout, leadership.at).find(
     ({ member }) => member === leadership.leader,
   );
   const isHandedOver = handed !== undefined;
   const removal = own.find(({ what }) => what === 'member-remove');
   if (removal !== undefined) return because({ type: 'removed', leader }, removal);
-  const alone = within(record.all('no-quorum'), before.at, leadership.at).find(({ member }) => member === leader);
+  const alone = within(record.all('no-quorum'), before.at, leadership.at).find(
+    ({ member }) => member === leader,
+  );
   // How a process ended after it had stepped down is not why it did.
   const isLeading = ({ at }: IncidentEvent): boolean => at <= (alone?.to ?? Infinity);
   if (stop !== undefined && isLeading(stop))
-    return because(stop.isCrash === true ? { type: 'crashed', leader } : { type: 'stopped', leader, isHandedOver }, stop);
-  if (isHandedOver) return { cause: { type: 'handed-over', leader }, isSuggested: false, lines: [handed.ref] };
+    return because(
+      stop.isCrash === true
+        ? { type: 'crashed', leader }
+        : { type: 'stopped', leader, isHandedOver },
+      stop,
+    );
+  if (isHandedOver)
+    return { cause: { type: 'handed-over', leader }, isSuggested: false, lines: [handed.ref] };
   const trouble = own
     .filter(isLeading)
-    .findLast((event) => CAUSES[event.what] !== undefined && (event.until ?? Infinity) >= leadership.at - 2 * timeout);
+    .findLast(
+      (event) =>
+        CAUSES[event.what] !== undefined &&
+        (event.until ?? Infinity) >= leadership.at - 2 * timeout,
+    );
   const type = trouble === undefined ? undefined : CAUSES[trouble.what];
   if (trouble !== undefined && type !== undefined) return because({ type, leader }, trouble);
-  if (alone !== undefined) return { cause: { type: 'no-majority', leader }, isSuggested: false, lines: [alone.ref] };
+  if (alone !== undefined)
+    return { cause: { type: 'no-majority', leader }, isSuggested: false, lines: [alone.ref] };
   const newer = within(record.own(leader), before.at, leadership.at).find(
-    ({ told }) => told.type === 'higher-term' && told.term > before.term && told.term < leadership.term,
+    ({ told }) =>
+      told.type === 'higher-term' && told.term > before.term && told.term < leadership.term,
   );
-  if (newer !== undefined) return { cause: { type: 'disturbed', leader, by: newer.about }, isSuggested: false, lines: [newer.ref] };
+  if (newer !== undefined)
+    return {
+      cause: { type: 'disturbed', leader, by: newer.about },
+      isSuggested: false,
+      lines: [newer.ref],
+    };
   return { cause: { type: 'silent', leader }, isSuggested: true, lines: [] };
 }
 
@@ -65,9 +98,12 @@ export function findSuccessions(
   events: readonly IncidentEvent[],
 ): readonly Succession[] {
   return leaderships.flatMap((leadership, index) => {
-    if (leadership.from === -Infinity || (index === 0 && !isElection(record, leadership))) return [];
+    if (leadership.from === -Infinity || (index === 0 && !isElection(record, leadership)))
+      return [];
     const why = causeOf(record, leaderships[index - 1], leadership, events);
-    const lines = [...new Set([...why.lines, ...leadership.signs.slice(0, 1).map(({ ref }) => ref)])];
+    const lines = [
+      ...new Set([...why.lines, ...leadership.signs.slice(0, 1).map(({ ref }) => ref)]),
+    ];
     return [{ term: leadership.term, leader: leadership.leader, at: leadership.at, ...why, lines }];
   });
 }

@@ -44,7 +44,9 @@ function* differences(
 function* changesOf(record: LogRecord, member: string): Generator<Change> {
   const { nameOf } = record.speakers;
   const own = record.own(member);
-  const settled = own.find(({ told }) => told.type === 'boot' || told.type === 'start' || told.type === 'ready');
+  const settled = own.find(
+    ({ told }) => told.type === 'boot' || told.type === 'start' || told.type === 'ready',
+  );
   // A log that begins in the middle of a start has the end of it.
   let isNews = settled?.told.type !== 'ready';
   let last: Configuration | undefined;
@@ -55,20 +57,36 @@ function* changesOf(record: LogRecord, member: string): Generator<Change> {
       last = undefined;
     } else if (told.type === 'ready') isNews = true;
     else if (told.type === 'configuration') {
-      const now = new Map([...told.voters.map((id) => [id, false] as const), ...told.learners.map((id) => [id, true] as const)]);
+      const now = new Map([
+        ...told.voters.map((id) => [id, false] as const),
+        ...told.learners.map((id) => [id, true] as const),
+      ]);
       if (isNews && last !== undefined) yield* differences(last, now, sign, nameOf);
       last = now;
     } else if (isNews && told.type === 'member-url' && told.change === 'add')
-      yield { key: `member-add ${told.peer}`, what: 'member-add', member: sign.about, isLearner: false, sign };
+      yield {
+        key: `member-add ${told.peer}`,
+        what: 'member-add',
+        member: sign.about,
+        isLearner: false,
+        sign,
+      };
     else if (isNews && told.type === 'member-removed')
-      yield { key: `member-remove ${told.peer}`, what: 'member-remove', member: sign.about, isLearner: false, sign };
+      yield {
+        key: `member-remove ${told.peer}`,
+        what: 'member-remove',
+        member: sign.about,
+        isLearner: false,
+        sign,
+      };
   }
 }
 
 export function findChanges(record: LogRecord): readonly IncidentEvent[] {
   const byKey = new Map<string, Change[]>();
   for (const member of record.speakers.members)
-    for (const change of changesOf(record, member)) byKey.set(change.key, [...(byKey.get(change.key) ?? []), change]);
+    for (const change of changesOf(record, member))
+      byKey.set(change.key, [...(byKey.get(change.key) ?? []), change]);
   return [...byKey.values()].flatMap((changes) => {
     const sorted = changes.toSorted((a, b) => a.sign.at - b.sign.at);
     const first = sorted[0];
@@ -97,18 +115,26 @@ export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
     counts.set(own, count);
     // Where lines do not say whose they are, a new alarm is one that comes after the last was disarmed.
     const before = newest.get(`${sign.about} ${alarm}`);
-    const key = sign.isGuess && before?.state === state ? before.key : `${sign.about} ${alarm} ${state} ${count}`;
+    const key =
+      sign.isGuess && before?.state === state
+        ? before.key
+        : `${sign.about} ${alarm} ${state} ${count}`;
     newest.set(`${sign.about} ${alarm}`, { state, key });
     byKey.set(key, [...(byKey.get(key) ?? []), sign]);
   }
   return [...byKey.values()].flatMap((signs) => {
     const told = signs[0]?.told;
-    return told?.type === 'alarm' ? [eventOf('alarm', signs[0]?.about ?? '', signs, { alarm: told.alarm, state: told.state })] : [];
+    return told?.type === 'alarm'
+      ? [eventOf('alarm', signs[0]?.about ?? '', signs, { alarm: told.alarm, state: told.state })]
+      : [];
   });
 }
 
 /** Members of the cluster as the logs begin. */
-export function firstMembers(record: LogRecord, changes: readonly IncidentEvent[]): readonly string[] {
+export function firstMembers(
+  record: LogRecord,
+  changes: readonly IncidentEvent[],
+): readonly string[] {
   // One that is replaced is removed first, and added under the same name.
   const inOrder = changes.toSorted((a, b) => a.at - b.at);
   const forced = record.all('start').filter(({ told }) => told.isForced === true);

@@ -9,7 +9,8 @@ const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen'>> 
   cut: 'cut',
   freeze: 'frozen',
 };
-const isState = (role: Turn['role']): boolean => role === 'down' || role === 'cut' || role === 'frozen';
+const isState = (role: Turn['role']): boolean =>
+  role === 'down' || role === 'cut' || role === 'frozen';
 const BACK: readonly IncidentEvent['what'][] = ['start', 'heal', 'thaw'];
 
 interface Turn {
@@ -19,19 +20,31 @@ interface Turn {
   readonly isSuggested?: boolean;
 }
 
-function laneOf(record: LogRecord, member: string, events: readonly IncidentEvent[], end: number): Lane {
+function laneOf(
+  record: LogRecord,
+  member: string,
+  events: readonly IncidentEvent[],
+  end: number,
+): Lane {
   const turns: Turn[] = [];
   for (const sign of record.own(member)) {
-    if (sign.told.type === 'role') turns.push({ at: sign.at, role: sign.told.role, term: sign.told.term });
-    else if (sign.told.type === 'leader' && sign.about !== member) turns.push({ at: sign.at, role: 'follower', term: sign.told.term });
+    if (sign.told.type === 'role')
+      turns.push({ at: sign.at, role: sign.told.role, term: sign.told.term });
+    else if (sign.told.type === 'leader' && sign.about !== member)
+      turns.push({ at: sign.at, role: 'follower', term: sign.told.term });
   }
   for (const event of events) {
     // Without its log, others tell whom it follows.
     if (event.what === 'leader' && !record.hasLog(member))
-      turns.push({ at: event.at, role: event.member === member ? 'leader' : 'follower', term: event.term });
+      turns.push({
+        at: event.at,
+        role: event.member === member ? 'leader' : 'follower',
+        term: event.term,
+      });
     if (event.member !== member) continue;
     const state = STATES[event.what];
-    if (state !== undefined) turns.push({ at: event.at, role: state, term: undefined, isSuggested: event.isSuggested });
+    if (state !== undefined)
+      turns.push({ at: event.at, role: state, term: undefined, isSuggested: event.isSuggested });
     else if (BACK.includes(event.what)) turns.push({ at: event.at, role: 'back', term: undefined });
   }
   turns.sort((a, b) => a.at - b.at);
@@ -51,11 +64,16 @@ function laneOf(record: LogRecord, member: string, events: readonly IncidentEven
     const role = trouble === undefined || trouble.role === 'back' ? own : trouble.role;
     const to = turns[index + 1]?.at ?? end;
     const last = spans.at(-1);
-    if (last?.role === role && (last.term === term || trouble !== undefined)) spans[spans.length - 1] = { ...last, to };
-    else if (to > turn.at) spans.push({ role, term, from: turn.at, to, isSuggested: trouble?.isSuggested ?? false });
+    if (last?.role === role && (last.term === term || trouble !== undefined))
+      spans[spans.length - 1] = { ...last, to };
+    else if (to > turn.at)
+      spans.push({ role, term, from: turn.at, to, isSuggested: trouble?.isSuggested ?? false });
   }
   return { member, hasLog: record.hasLog(member), spans };
 }
 
-export const findLanes = (record: LogRecord, events: readonly IncidentEvent[], end: number): readonly Lane[] =>
-  record.speakers.members.map((member) => laneOf(record, member, events, end));
+export const findLanes = (
+  record: LogRecord,
+  events: readonly IncidentEvent[],
+  end: number,
+): readonly Lane[] => record.speakers.members.map((member) => laneOf(record, member, events, end));

@@ -32,7 +32,10 @@ function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObserv
  */
 function startsAnew(record: LogRecord): readonly number[] {
   const starts: number[] = [];
-  const known = new Map<string, { readonly term: number; readonly leader: string; restarted?: number }>();
+  const known = new Map<
+    string,
+    { readonly term: number; readonly leader: string; restarted?: number }
+  >();
   for (const { told, member, about, at } of record.signs) {
     const last = known.get(member);
     if (told.type === 'start' && last !== undefined) last.restarted = at;
@@ -54,7 +57,10 @@ export function findLeaderships(record: LogRecord): readonly Leadership[] {
   const begins = [-Infinity, ...startsAnew(record)];
   if (begins.length === 1) return byTerms(record);
   return begins.flatMap((from, index) => {
-    const signs = record.signs.slice(firstFrom(record.signs, from), firstFrom(record.signs, begins[index + 1] ?? Infinity));
+    const signs = record.signs.slice(
+      firstFrom(record.signs, from),
+      firstFrom(record.signs, begins[index + 1] ?? Infinity),
+    );
     const all = byTerms(new LogRecord(signs, record.speakers, record.electionTimeout));
     return all.filter((leadership) => index === 0 || leadership.from !== -Infinity);
   });
@@ -68,14 +74,16 @@ function byTerms(record: LogRecord): readonly Leadership[] {
     if (leaders.get(term) === undefined) leaders.set(term, leader);
     byTerm.set(term, [...(byTerm.get(term) ?? []), sign]);
   };
-  for (const sign of record.all('role')) if (sign.told.role === 'leader') note(sign.told.term, sign.member, sign);
+  for (const sign of record.all('role'))
+    if (sign.told.role === 'leader') note(sign.told.term, sign.member, sign);
   for (const sign of record.all('leader')) note(sign.told.term, sign.about, sign);
   const seen = new Set(byTerm.keys());
   const first = record.signs[0]?.at ?? 0;
   // Whoever lost a leader that no line made one had it since before the logs begin.
   for (const member of record.speakers.members)
     for (const [sign, term] of termsOf(record.own(member)))
-      if (sign.told.type === 'leader-lost' && term > 0 && !seen.has(term)) note(term, sign.about, sign);
+      if (sign.told.type === 'leader-lost' && term > 0 && !seen.has(term))
+        note(term, sign.about, sign);
   return [...byTerm.entries()]
     .toSorted(([a], [b]) => a - b)
     .map(([term, unsorted]) => {
@@ -92,8 +100,10 @@ function byTerms(record: LogRecord): readonly Leadership[] {
 }
 
 /** The leader of the newest term at an instant. */
-export const leadershipAt = (leaderships: readonly Leadership[], at: number): Leadership | undefined =>
-  leaderships.findLast((leadership) => leadership.at <= at);
+export const leadershipAt = (
+  leaderships: readonly Leadership[],
+  at: number,
+): Leadership | undefined => leaderships.findLast((leadership) => leadership.at <= at);
 
 interface Attempt {
   readonly first: LogObservation;
@@ -103,7 +113,9 @@ interface Attempt {
 
 function outcomeOf(record: LogRecord, { first, signs }: Attempt, to: number): Election['outcome'] {
   if (signs.some(({ told }) => told.type === 'role' && told.role === 'leader')) return 'won';
-  const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(({ about }) => about === first.member);
+  const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(
+    ({ about }) => about === first.member,
+  );
   if (refusals.some(({ told }) => told.why === 'log')) return 'behind';
   if (refusals.some(({ told }) => told.why === 'lease')) return 'leader';
   if (refusals.length > 0) return 'taken';
@@ -152,7 +164,12 @@ export function findElections(record: LogRecord): readonly Election[] {
   for (const member of record.speakers.members) {
     let last: Election | undefined;
     for (const one of attemptsOf(record, member)) {
-      if (last !== undefined && last.outcome === one.outcome && one.outcome !== 'won' && one.from - last.to <= 2 * record.electionTimeout) {
+      if (
+        last !== undefined &&
+        last.outcome === one.outcome &&
+        one.outcome !== 'won' &&
+        one.from - last.to <= 2 * record.electionTimeout
+      ) {
         all.pop();
         last = { ...last, term: one.term, to: one.to, tries: last.tries + 1 };
       } else last = one;

@@ -19,7 +19,8 @@ interface Alone {
   readonly to: number;
 }
 
-const isTrouble = ({ told }: LogObservation): boolean => told.type === 'campaign' || told.type === 'no-quorum';
+const isTrouble = ({ told }: LogObservation): boolean =>
+  told.type === 'campaign' || told.type === 'no-quorum';
 const isOver = ({ told }: LogObservation): boolean =>
   told.type === 'leader' ||
   told.type === 'boot' ||
@@ -44,9 +45,17 @@ function timesAlone(record: LogRecord, member: string): readonly Alone[] {
 }
 
 /** Votes asked and given, answered and refused: who takes part in that reaches the other. */
-const TALK: readonly LogObservation['told']['type'][] = ['vote-heard', 'vote-given', 'vote-refused', 'higher-term', 'stream-up', 'leader'];
+const TALK: readonly LogObservation['told']['type'][] = [
+  'vote-heard',
+  'vote-given',
+  'vote-refused',
+  'higher-term',
+  'stream-up',
+  'leader',
+];
 
-const talks = ({ told }: LogObservation): boolean => TALK.includes(told.type) && !(told.type === 'leader' && told.peer === '');
+const talks = ({ told }: LogObservation): boolean =>
+  TALK.includes(told.type) && !(told.type === 'leader' && told.peer === '');
 
 /**
  * Those who are alone together: they lost the leader at about one time, and answer each other while neither has one.
@@ -70,13 +79,18 @@ function sidesOf(record: LogRecord, all: readonly Alone[]): readonly (readonly A
  * When the connection broke: a follower asks for votes one to two timeouts after the last heartbeat, a leader steps
  * down as long after the last answers.
  */
-function whenCut(record: LogRecord, side: readonly Alone[]): { readonly from: number; readonly to: number } {
+function whenCut(
+  record: LogRecord,
+  side: readonly Alone[],
+): { readonly from: number; readonly to: number } {
   const timeout = record.electionTimeout;
   const members = new Set(side.map(({ member }) => member));
   const first = side.flatMap(({ troubles }) => troubles).toSorted((a, b) => a.at - b.at)[0];
   if (first === undefined) return { from: 0, to: 0 };
   let [from, to] = [first.from - 2 * timeout, first.to - timeout + timeout / 10];
-  const other = within(record.all('campaign'), from, first.at + 2 * timeout).find(({ member }) => !members.has(member));
+  const other = within(record.all('campaign'), from, first.at + 2 * timeout).find(
+    ({ member }) => !members.has(member),
+  );
   if (other !== undefined && other.from - 2 * timeout < to && other.to - timeout > from) {
     from = Math.max(from, other.from - 2 * timeout);
     to = Math.min(to, other.to - timeout + timeout / 10);
@@ -88,12 +102,18 @@ function whenCut(record: LogRecord, side: readonly Alone[]): { readonly from: nu
  * The first sign that a member reaches somebody of the other side again.
  * @param apart all who were cut off at some time
  */
-function contact(record: LogRecord, one: Alone, apart: readonly Alone[]): LogObservation | undefined {
+function contact(
+  record: LogRecord,
+  one: Alone,
+  apart: readonly Alone[],
+): LogObservation | undefined {
   const timeout = record.electionTimeout;
   return findFrom(record.signs, one.from + timeout / 10, (sign) => {
     if (!talks(sign) || (sign.member === one.member) === (sign.about === one.member)) return false;
     const other = sign.member === one.member ? sign.about : sign.member;
-    return !apart.some(({ member, from, to }) => member === other && from - 2 * timeout <= sign.at && sign.at <= to);
+    return !apart.some(
+      ({ member, from, to }) => member === other && from - 2 * timeout <= sign.at && sign.at <= to,
+    );
   });
 }
 
@@ -105,23 +125,40 @@ interface Known {
 
 /** Whether a member's process is known to stand still at an instant. */
 const isFrozen = (events: readonly IncidentEvent[], member: string, at: number): boolean =>
-  events.findLast((event) => event.member === member && event.at <= at && (event.what === 'freeze' || event.what === 'thaw'))?.what ===
-  'freeze';
+  events.findLast(
+    (event) =>
+      event.member === member &&
+      event.at <= at &&
+      (event.what === 'freeze' || event.what === 'thaw'),
+  )?.what === 'freeze';
 
 /**
  * A leader that ran, got no answers, and did not hear of the election of another one: that shows a cut too short for it
  * to ask for votes.
  */
-function isReplacedUnheard(record: LogRecord, { member, troubles, from, to }: Alone, { leaderships, events }: Known): boolean {
+function isReplacedUnheard(
+  record: LogRecord,
+  { member, troubles, from, to }: Alone,
+  { leaderships, events }: Known,
+): boolean {
   const timeout = record.electionTimeout;
   if (troubles[0]?.told.type !== 'no-quorum') return false;
   const next = leadershipAt(leaderships, from + timeout);
-  const isHeldUp = events.some((event) => event.member === member && event.at <= from && (event.until ?? event.at) >= from - 2 * timeout);
+  const isHeldUp = events.some(
+    (event) =>
+      event.member === member &&
+      event.at <= from &&
+      (event.until ?? event.at) >= from - 2 * timeout,
+  );
   return !isHeldUp && next !== undefined && next.leader !== member && to - next.at > timeout / 2;
 }
 
 /** Whether the others were there, so that it is the network that was not; and how sure that is. */
-function judge(record: LogRecord, side: readonly Alone[], { leaderships, events }: Known): 'cut' | 'suggested' | 'no' {
+function judge(
+  record: LogRecord,
+  side: readonly Alone[],
+  { leaderships, events }: Known,
+): 'cut' | 'suggested' | 'no' {
   const { electionTimeout: timeout, speakers } = record;
   const from = Math.min(...side.map((one) => one.from));
   const last = Math.max(...side.flatMap(({ troubles }) => troubles.map(({ at }) => at)));
@@ -129,23 +166,32 @@ function judge(record: LogRecord, side: readonly Alone[], { leaderships, events 
   const tries = side.flatMap(({ troubles }) => troubles).length;
   const members = new Set(side.map(({ member }) => member));
   // A majority that needs several attempts has split its votes. Who wins at the second attempt had asked too early.
-  const hasWon = side.some((one) => leaderships.some(({ leader, at }) => at >= one.from && at <= one.to && leader === one.member));
+  const hasWon = side.some((one) =>
+    leaderships.some(({ leader, at }) => at >= one.from && at <= one.to && leader === one.member),
+  );
   if (2 * members.size > speakers.members.length || (hasWon && tries <= 2)) return 'no';
   const isShort = tries < 2 || to - from < timeout;
-  if (isShort && !side.some((one) => isReplacedUnheard(record, one, { leaderships, events }))) return 'no';
-  const runs = (member: string, at: number): boolean => !isDown(events, member, at) && !isFrozen(events, member, at);
-  const others = speakers.members.filter((member) => !members.has(member) && runs(member, from) && runs(member, to));
+  if (isShort && !side.some((one) => isReplacedUnheard(record, one, { leaderships, events })))
+    return 'no';
+  const runs = (member: string, at: number): boolean =>
+    !isDown(events, member, at) && !isFrozen(events, member, at);
+  const others = speakers.members.filter(
+    (member) => !members.has(member) && runs(member, from) && runs(member, to),
+  );
   const before = leadershipAt(leaderships, from);
   const during = leadershipAt(leaderships, isShort ? to : to - timeout / 2);
   if (before === undefined && during === undefined) return 'no';
-  if (during !== undefined && others.includes(during.leader) && record.hasLog(during.leader)) return 'cut';
+  if (during !== undefined && others.includes(during.leader) && record.hasLog(during.leader))
+    return 'cut';
   // Who is left of a majority that went has no other side to be cut off from.
   return others.length > members.size ? 'suggested' : 'no';
 }
 
 /** Cuts and heals that the logs of those who were cut off tell. */
 export function findCuts(record: LogRecord, known: Known): readonly IncidentEvent[] {
-  const alone = record.speakers.members.flatMap((member) => timesAlone(record, member)).toSorted((a, b) => a.from - b.from);
+  const alone = record.speakers.members
+    .flatMap((member) => timesAlone(record, member))
+    .toSorted((a, b) => a.from - b.from);
   const cuts = sidesOf(record, alone)
     .map((side) => ({ side, verdict: judge(record, side, known) }))
     .filter(({ verdict }) => verdict !== 'no');
@@ -157,10 +203,17 @@ export function findCuts(record: LogRecord, known: Known): readonly IncidentEven
     const { from, to } = whenCut(record, side);
     return side.flatMap((one) => {
       if (one.from < (healed.get(one.member) ?? -Infinity)) return [];
-      const cut = eventOf('cut', one.member, one.troubles, { at: (from + to) / 2, from, to, isSuggested });
+      const cut = eventOf('cut', one.member, one.troubles, {
+        at: (from + to) / 2,
+        from,
+        to,
+        isSuggested,
+      });
       const back = contact(record, one, apart);
       healed.set(one.member, back?.at ?? Infinity);
-      return back === undefined ? [cut] : [cut, eventOf('heal', one.member, [back], { from: to, isSuggested })];
+      return back === undefined
+        ? [cut]
+        : [cut, eventOf('heal', one.member, [back], { from: to, isSuggested })];
     });
   });
 }

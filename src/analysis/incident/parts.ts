@@ -15,7 +15,10 @@ export function partBegins({ events, successions, from }: Incident): readonly nu
 /** What happened in one part, by its place among {@link partBegins}. */
 export function partOf(incident: Incident, part: number): Incident {
   const begins = partBegins(incident);
-  const [from, to] = [part === 0 ? -Infinity : (begins[part] ?? -Infinity), begins[part + 1] ?? Infinity];
+  const [from, to] = [
+    part === 0 ? -Infinity : (begins[part] ?? -Infinity),
+    begins[part + 1] ?? Infinity,
+  ];
   const isIn = (at: number): boolean => at >= from && at < to;
   return {
     ...incident,
@@ -24,7 +27,10 @@ export function partOf(incident: Incident, part: number): Incident {
     events: incident.events.filter(({ at }) => isIn(at)),
     elections: incident.elections.filter((election) => isIn(election.from)),
     successions: incident.successions.filter(({ at }) => isIn(at)),
-    lanes: incident.lanes.map((lane) => ({ ...lane, spans: lane.spans.filter((span) => span.to > from && span.from < to) })),
+    lanes: incident.lanes.map((lane) => ({
+      ...lane,
+      spans: lane.spans.filter((span) => span.to > from && span.from < to),
+    })),
   };
 }
 
@@ -39,22 +45,35 @@ const OVER: ReadonlySet<IncidentEvent['what']> = new Set(['heal', 'start', 'thaw
 function founders({ lanes, events }: Incident, at: number): readonly string[] {
   return lanes.flatMap(({ member }) => {
     const next = events.find((event) => event.member === member && event.at >= at);
-    return (next === undefined ? isDown(events, member, at) : next.what === 'member-add') ? [] : [member];
+    return (next === undefined ? isDown(events, member, at) : next.what === 'member-add')
+      ? []
+      : [member];
   });
 }
 
 /** Who belongs to the cluster at an instant → how it was added, where it does not vote yet. */
-function membersAt(incident: Incident, instant: number): ReadonlyMap<string, IncidentEvent | undefined> {
-  const anew = incident.successions.findLast(({ cause, at }) => cause.type === 'anew' && at <= instant)?.at;
+function membersAt(
+  incident: Incident,
+  instant: number,
+): ReadonlyMap<string, IncidentEvent | undefined> {
+  const anew = incident.successions.findLast(
+    ({ cause, at }) => cause.type === 'anew' && at <= instant,
+  )?.at;
   const initial = anew === undefined ? incident.initial : founders(incident, anew);
   const events = incident.events.filter(({ at }) => at >= (anew ?? -Infinity) && at < instant);
-  const members = new Map<string, IncidentEvent | undefined>(initial.map((member) => [member, undefined]));
+  const members = new Map<string, IncidentEvent | undefined>(
+    initial.map((member) => [member, undefined]),
+  );
   for (const event of events) {
     const { what, member, isForced = false } = event;
     if (isForced) members.clear();
     if (what === 'member-remove') members.delete(member);
     else if (what === 'member-add') members.set(member, event);
-    else if (isForced || what === 'member-promote' || (what === 'start' && members.has(member) && members.get(member)?.isLearner !== true))
+    else if (
+      isForced ||
+      what === 'member-promote' ||
+      (what === 'start' && members.has(member) && members.get(member)?.isLearner !== true)
+    )
       members.set(member, undefined);
   }
   return members;
@@ -66,17 +85,28 @@ export function resumed(incident: Incident, from: number, to: number): Incident 
   const before = incident.events.filter(({ at }) => at < from);
   const members = [...membersAt(incident, from)];
   const inForce = members.flatMap(([member, added]) => {
-    const own = before.filter((event) => event.member === member && event.at >= (added?.at ?? -Infinity));
-    const faults = STATES.flatMap((kinds) => own.findLast(({ what }) => kinds.includes(what)) ?? []).filter(({ what }) => !OVER.has(what));
-    const joined = added === undefined ? [] : [added, ...own.filter(({ what }) => what === 'start').slice(0, 1)];
+    const own = before.filter(
+      (event) => event.member === member && event.at >= (added?.at ?? -Infinity),
+    );
+    const faults = STATES.flatMap(
+      (kinds) => own.findLast(({ what }) => kinds.includes(what)) ?? [],
+    ).filter(({ what }) => !OVER.has(what));
+    const joined =
+      added === undefined ? [] : [added, ...own.filter(({ what }) => what === 'start').slice(0, 1)];
     return [...joined, ...faults, ...own.filter(({ until = 0 }) => until > from)];
   });
-  const rest = incident.events.filter((event) => event.at >= from && event.at < to && event !== leader);
+  const rest = incident.events.filter(
+    (event) => event.at >= from && event.at < to && event !== leader,
+  );
   return {
     ...incident,
     to: Math.min(to, incident.to),
     initial: members.flatMap(([member, added]) => (added === undefined ? [member] : [])),
-    events: [...(leader === undefined ? [] : [leader]), ...inForce.toSorted((a, b) => a.at - b.at), ...rest],
+    events: [
+      ...(leader === undefined ? [] : [leader]),
+      ...inForce.toSorted((a, b) => a.at - b.at),
+      ...rest,
+    ],
     successions: incident.successions.filter(({ at }) => at > from && at < to),
   };
 }
@@ -84,5 +114,9 @@ export function resumed(incident: Incident, from: number, to: number): Incident 
 /** One part as it is played. */
 export function playedPart(incident: Incident, part: number): Incident {
   const begins = partBegins(incident);
-  return resumed(incident, part === 0 ? -Infinity : (begins[part] ?? Infinity), begins[part + 1] ?? Infinity);
+  return resumed(
+    incident,
+    part === 0 ? -Infinity : (begins[part] ?? Infinity),
+    begins[part + 1] ?? Infinity,
+  );
 }

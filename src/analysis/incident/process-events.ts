@@ -16,7 +16,8 @@ interface Run {
   readonly signs: readonly LogObservation[];
 }
 
-const isBegin = ({ told }: LogObservation): boolean => told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
+const isBegin = ({ told }: LogObservation): boolean =>
+  told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
 
 /** Cuts a member's own signs where a process begins. */
 function runsOf(own: readonly LogObservation[]): readonly Run[] {
@@ -24,7 +25,8 @@ function runsOf(own: readonly LogObservation[]): readonly Run[] {
   let last: { begin: LogObservation[]; signs: LogObservation[] } | undefined;
   for (const sign of own) {
     const hasStarted = last?.begin.some(({ told }) => told.type === 'start') ?? false;
-    const isNew = isBegin(sign) && ((last?.signs.length ?? 0) > 0 || (sign.told.type === 'boot' && hasStarted));
+    const isNew =
+      isBegin(sign) && ((last?.signs.length ?? 0) > 0 || (sign.told.type === 'boot' && hasStarted));
     if (last === undefined || isNew) runs.push((last = { begin: [], signs: [] }));
     if (isBegin(sign)) last.begin.push(sign);
     else last.signs.push(sign);
@@ -35,26 +37,48 @@ function runsOf(own: readonly LogObservation[]): readonly Run[] {
 /**
  * What others saw when a process ended: each connection to it tells whether it said goodbye, and there is no other one.
  */
-function seenEnding(record: LogRecord, member: string, from: number, to: number): readonly LogObservation[] {
-  const seen = within(record.all('stream-lost'), from, to).filter(({ about, member: by }) => about === member && by !== member);
+function seenEnding(
+  record: LogRecord,
+  member: string,
+  from: number,
+  to: number,
+): readonly LogObservation[] {
+  const seen = within(record.all('stream-lost'), from, to).filter(
+    ({ about, member: by }) => about === member && by !== member,
+  );
   const first = seen.find(({ told, at }) => {
     const isEnd = told.loss === 'broken' || told.loss === 'goodbye';
     // A member that starts turns connections away until it knows its peers.
-    const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some((up) => up.about === member && up.at > at);
-    return isEnd && !isBack && within(seen, at - NEAR, at + RECONNECT).some((other) => other.told.isGone);
+    const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some(
+      (up) => up.about === member && up.at > at,
+    );
+    return (
+      isEnd && !isBack && within(seen, at - NEAR, at + RECONNECT).some((other) => other.told.isGone)
+    );
   });
-  return first === undefined ? [] : seen.filter(({ told, at }) => told.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT);
+  return first === undefined
+    ? []
+    : seen.filter(
+        ({ told, at }) => told.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT,
+      );
 }
 
-const isBroken = ({ told }: LogObservation): boolean => told.type === 'stream-lost' && told.loss === 'broken';
+const isBroken = ({ told }: LogObservation): boolean =>
+  told.type === 'stream-lost' && told.loss === 'broken';
 
 /** When somebody had a new connection to the member. */
 const backAfter = (record: LogRecord, member: string, from: number): LogObservation | undefined =>
-  findFrom(record.all('stream-up'), from, ({ about, member: by, at }) => about === member && by !== member && at > from);
+  findFrom(
+    record.all('stream-up'),
+    from,
+    ({ about, member: by, at }) => about === member && by !== member && at > from,
+  );
 
 /** Who is removed closes its connections too. */
 const isRemoved = (record: LogRecord, member: string, at: number): boolean =>
-  record.all('member-removed').some((sign) => sign.about === member && Math.abs(sign.at - at) < RECONNECT);
+  record
+    .all('member-removed')
+    .some((sign) => sign.about === member && Math.abs(sign.at - at) < RECONNECT);
 
 /**
  * The end of a process that did not tell it itself.
@@ -73,9 +97,14 @@ function unsaidEnd(
   const first = seen[0];
   if (first !== undefined) {
     const back = next === undefined ? backAfter(record, member, first.at) : undefined;
-    if ((back?.at ?? Infinity) < first.at + RECONNECT || isRemoved(record, member, first.at)) return [];
+    if ((back?.at ?? Infinity) < first.at + RECONNECT || isRemoved(record, member, first.at))
+      return [];
     const what = killed.length > 0 || seen.some(isBroken) ? 'kill' : 'stop';
-    return [eventOf(what, member, [...seen, ...killed, ...(next === undefined ? [] : [next])], { isSuggested: false })];
+    return [
+      eventOf(what, member, [...seen, ...killed, ...(next === undefined ? [] : [next])], {
+        isSuggested: false,
+      }),
+    ];
   }
   if (killed.length > 0) return [eventOf('kill', member, killed)];
   return last === undefined || next === undefined
@@ -92,8 +121,11 @@ function seenByOthers(record: LogRecord, member: string): readonly IncidentEvent
     if (first === undefined) return events;
     const back = backAfter(record, member, first.at);
     if ((back?.at ?? Infinity) > first.at + RECONNECT && !isRemoved(record, member, first.at)) {
-      events.push(eventOf(seen.some(isBroken) ? 'kill' : 'stop', member, seen, { isSuggested: true }));
-      if (back !== undefined) events.push(eventOf('start', member, [back], { isSuggested: true, from: first.at }));
+      events.push(
+        eventOf(seen.some(isBroken) ? 'kill' : 'stop', member, seen, { isSuggested: true }),
+      );
+      if (back !== undefined)
+        events.push(eventOf('start', member, [back], { isSuggested: true, from: first.at }));
     }
     if (back === undefined) return events;
     from = back.at;
@@ -113,16 +145,31 @@ function livesOf(record: LogRecord, member: string): readonly IncidentEvent[] {
     const ending = signs.filter(({ told }) => told.type === 'ending');
     const isCrash = ending.some(({ told }) => told.type === 'ending' && told.how === 'panic');
     if (ending.length > 0) events.push(eventOf('stop', member, ending, isCrash ? { isCrash } : {}));
-    else events.push(...unsaidEnd(record, member, signs.findLast(({ told }) => told.type !== 'killed') ?? begin.at(-1), next));
+    else
+      events.push(
+        ...unsaidEnd(
+          record,
+          member,
+          signs.findLast(({ told }) => told.type !== 'killed') ?? begin.at(-1),
+          next,
+        ),
+      );
   }
   return events;
 }
 
 export function findLives(record: LogRecord): readonly IncidentEvent[] {
-  return record.speakers.members.flatMap((member) => (record.hasLog(member) ? livesOf(record, member) : seenByOthers(record, member)));
+  return record.speakers.members.flatMap((member) =>
+    record.hasLog(member) ? livesOf(record, member) : seenByOthers(record, member),
+  );
 }
 
-const LIFE: ReadonlySet<IncidentEvent['what']> = new Set(['start', 'stop', 'kill', 'member-remove']);
+const LIFE: ReadonlySet<IncidentEvent['what']> = new Set([
+  'start',
+  'stop',
+  'kill',
+  'member-remove',
+]);
 
 /** Whether a member's process is known not to run at an instant: it ended, or its log says that it had yet to start. */
 export function isDown(lives: readonly IncidentEvent[], member: string, at: number): boolean {

@@ -42,12 +42,20 @@ export class LogRecord {
 }
 
 /** The signs from one instant to another, both included; they are in order of time. */
-export function within<T extends { readonly at: number }>(signs: readonly T[], from: number, to: number): readonly T[] {
+export function within<T extends { readonly at: number }>(
+  signs: readonly T[],
+  from: number,
+  to: number,
+): readonly T[] {
   return signs.slice(firstFrom(signs, from), firstFrom(signs, to, true));
 }
 
 /** The first one from an instant on that fits. */
-export function findFrom<T extends { readonly at: number }>(signs: readonly T[], from: number, fits: (sign: T) => boolean): T | undefined {
+export function findFrom<T extends { readonly at: number }>(
+  signs: readonly T[],
+  from: number,
+  fits: (sign: T) => boolean,
+): T | undefined {
   for (let place = firstFrom(signs, from); ; place++) {
     const sign = signs[place];
     if (sign === undefined || fits(sign)) return sign;
@@ -55,7 +63,11 @@ export function findFrom<T extends { readonly at: number }>(signs: readonly T[],
 }
 
 /** The place of the first one at or after an instant, or only after it. */
-export function firstFrom(signs: readonly { readonly at: number }[], instant: number, isAfter = false): number {
+export function firstFrom(
+  signs: readonly { readonly at: number }[],
+  instant: number,
+  isAfter = false,
+): number {
   let [low, high] = [0, signs.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -75,10 +87,29 @@ function push<K>(map: Map<K, LogObservation[]>, key: K, sign: LogObservation): v
 type Extra = Partial<Omit<IncidentEvent, 'what' | 'member' | 'lines' | 'toldBy'>>;
 
 /** An event that rests on signs; without other times it happened when the first of them did. */
-export function eventOf(what: EventKind, member: string, signs: readonly LogObservation[], extra: Extra = {}): IncidentEvent {
+export function eventOf(
+  what: EventKind,
+  member: string,
+  signs: readonly LogObservation[],
+  extra: Extra = {},
+): IncidentEvent {
   const first = signs[0];
   const toldBy = [...new Set(signs.map((sign) => sign.member))];
   const lines = signs.slice(0, LINES_MAX).map(({ ref }) => ref);
-  const [at, from, to] = [extra.at ?? first?.at ?? 0, extra.from ?? first?.from ?? 0, extra.to ?? first?.to ?? 0];
-  return { what, member, isSuggested: signs.some(({ isGuess }) => isGuess), ...extra, at, from, to, toldBy, lines };
+  const [at, from, to] = [
+    extra.at ?? first?.at ?? 0,
+    extra.from ?? first?.from ?? 0,
+    extra.to ?? first?.to ?? 0,
+  ];
+  return {
+    what,
+    member,
+    isSuggested: signs.some(({ isGuess }) => isGuess),
+    ...extra,
+    at,
+    from,
+    to,
+    toldBy,
+    lines,
+  };
 }

@@ -32,7 +32,9 @@ export type NoScenario =
   | { readonly type: 'too-many-members'; readonly max: number }
   | { readonly type: 'otherwise'; readonly seeds: number; readonly failure: string };
 
-export type WrittenScenario = { readonly type: 'ok'; readonly text: string } | { readonly type: 'error'; readonly reason: NoScenario };
+export type WrittenScenario =
+  | { readonly type: 'ok'; readonly text: string }
+  | { readonly type: 'error'; readonly reason: NoScenario };
 
 /** What a scenario says of itself in comments. */
 export interface ScenarioNotes {
@@ -59,7 +61,11 @@ function numbered({ initial, events }: Incident): ReadonlyMap<string, string> {
 /** No fault that is played takes the leader away: it is told to hand over. */
 function isMoved(succession: Succession | undefined): boolean {
   const cause = succession?.cause;
-  return cause?.type === 'silent' || cause?.type === 'handed-over' || (cause?.type === 'stopped' && cause.isHandedOver);
+  return (
+    cause?.type === 'silent' ||
+    cause?.type === 'handed-over' ||
+    (cause?.type === 'stopped' && cause.isHandedOver)
+  );
 }
 
 class Writer {
@@ -131,7 +137,10 @@ class Writer {
 
   private expectLeader({ member, term = 0 }: IncidentEvent): void {
     const name = this.name(member);
-    this.lines.push(`play until "leader = ${name} and term = ${term - this.offset} on ${name}" --within 30s`, 'expect-exit 0');
+    this.lines.push(
+      `play until "leader = ${name} and term = ${term - this.offset} on ${name}" --within 30s`,
+      'expect-exit 0',
+    );
     this.leader = member;
     this.term = term;
   }
@@ -141,7 +150,11 @@ class Writer {
     const name = this.name(member);
     if (this.leader !== undefined) this.run(this.incident.electionTimeout);
     if (member === this.leader) this.lines.push(`play timeout ${name} --step-down`);
-    this.lines.push(term === this.term + 1 ? `play timeout ${name}` : `for i in $(seq ${term - this.term}); do play timeout ${name}; done`);
+    this.lines.push(
+      term === this.term + 1
+        ? `play timeout ${name}`
+        : `for i in $(seq ${term - this.term}); do play timeout ${name}; done`,
+    );
   }
 
   /** Who leads at last. @param succession why; undefined for the first one */
@@ -149,11 +162,14 @@ class Writer {
     const name = this.name(event.member);
     const cause = succession?.cause;
     if (this.isSteered) this.steer(event);
-    else if (isMoved(succession)) this.lines.push(`at leader: etcdctl move-leader ${this.idOf(event.member)}`);
+    else if (isMoved(succession))
+      this.lines.push(`at leader: etcdctl move-leader ${this.idOf(event.member)}`);
     else {
       // Nobody votes while a leader was heard within an election timeout, nor before it runs.
       if (cause !== undefined && cause.type !== 'first')
-        this.run(Math.max(this.heard + this.incident.electionTimeout, this.begun + STARTING) - this.passed);
+        this.run(
+          Math.max(this.heard + this.incident.electionTimeout, this.begun + STARTING) - this.passed,
+        );
       this.lines.push(`play timeout ${name}`);
     }
     this.expectLeader(event);
@@ -221,8 +237,11 @@ class Writer {
     const name = this.name(member);
     if (this.down.delete(member)) {
       this.until(at);
-      this.lines.push(isForced === true ? `play start ${name} --force-new-cluster` : `play restart ${name}`);
-      if (isForced === true) for (const other of this.present) if (other !== member) this.removed.add(other);
+      this.lines.push(
+        isForced === true ? `play start ${name} --force-new-cluster` : `play restart ${name}`,
+      );
+      if (isForced === true)
+        for (const other of this.present) if (other !== member) this.removed.add(other);
     } else if (this.added.delete(member)) {
       this.until(at);
       this.present.add(member);
@@ -235,7 +254,9 @@ class Writer {
     const next = this.incident.successions.find(
       ({ term, cause }) => term === this.term + 1 && cause.type === 'stopped' && cause.isHandedOver,
     );
-    const event = this.incident.events.find(({ what, term }) => what === 'leader' && term === next?.term);
+    const event = this.incident.events.find(
+      ({ what, term }) => what === 'leader' && term === next?.term,
+    );
     if (event === undefined || event.at < at || this.leader !== member) return;
     this.lines.push(`at leader: etcdctl move-leader ${this.idOf(event.member)}`);
     this.expectLeader(event);
@@ -248,10 +269,16 @@ class Writer {
     if (isCut === (what === 'cut')) return;
     this.until(at);
     if (isCut) this.reachTerm(at);
-    const side = this.incident.events.filter((event) => event.what === 'cut' && event.at === at).map((event) => event.member);
+    const side = this.incident.events
+      .filter((event) => event.what === 'cut' && event.at === at)
+      .map((event) => event.member);
     this.sides = isCut ? rest : [...rest, side];
-    const others = [...this.present].filter((one) => !this.sides.flat().includes(one) && !this.removed.has(one));
-    const all = [...this.sides, others].flatMap((members) => members.map((one) => this.name(one)).join(',') || []);
+    const others = [...this.present].filter(
+      (one) => !this.sides.flat().includes(one) && !this.removed.has(one),
+    );
+    const all = [...this.sides, others].flatMap(
+      (members) => members.map((one) => this.name(one)).join(',') || [],
+    );
     this.lines.push(all.length < 2 ? 'play heal' : `play partition ${all.join(' / ')}`);
   }
 
@@ -259,8 +286,11 @@ class Writer {
   private reachTerm(at: number): void {
     const next = this.incident.events.find((event) => event.what === 'leader' && event.at >= at);
     const succession = this.incident.successions.find(({ term }) => term === next?.term);
-    if (this.isSteered || next?.term === undefined || succession?.cause.type !== 'disturbed') return;
-    this.lines.push(`play until "term >= ${next.term - 1 - this.offset} on ${this.name(succession.cause.by)}" --within 600s`);
+    if (this.isSteered || next?.term === undefined || succession?.cause.type !== 'disturbed')
+      return;
+    this.lines.push(
+      `play until "term >= ${next.term - 1 - this.offset} on ${this.name(succession.cause.by)}" --within 600s`,
+    );
   }
 
   private slowDown({ member, until = 0 }: IncidentEvent): void {
@@ -269,7 +299,10 @@ class Writer {
     );
     this.slow.set(member, until);
     // Only who writes waits for a disk.
-    this.lines.push('play traffic start --clients 2 --rate 5', `play disk ${this.name(member)} --latency ${costsLead ? 2500 : 400}ms`);
+    this.lines.push(
+      'play traffic start --clients 2 --rate 5',
+      `play disk ${this.name(member)} --latency ${costsLead ? 2500 : 400}ms`,
+    );
   }
 
   private change({ what, member, isLearner }: IncidentEvent): void {
@@ -277,13 +310,23 @@ class Writer {
     if (what === 'member-add') {
       // A member that began alone has etcd's default address.
       const url = `http://${name === 'default' ? 'localhost' : '127.0.0.1'}:${this.portOf(member)}`;
-      this.lines.push(`at leader: etcdctl member add ${name} --peer-urls=${url}${isLearner === true ? ' --learner' : ''}`, 'expect-exit 0');
+      this.lines.push(
+        `at leader: etcdctl member add ${name} --peer-urls=${url}${isLearner === true ? ' --learner' : ''}`,
+        'expect-exit 0',
+      );
       this.added.add(member);
       // It takes the place of one of the same name.
-      if (this.removed.delete(member)) this.lines.push(...(this.down.delete(member) ? [] : [`play kill ${name}`]), `play wipe ${name}`);
+      if (this.removed.delete(member))
+        this.lines.push(
+          ...(this.down.delete(member) ? [] : [`play kill ${name}`]),
+          `play wipe ${name}`,
+        );
       return;
     }
-    this.lines.push(`at leader: etcdctl member ${what === 'member-remove' ? 'remove' : 'promote'} ${this.idOf(member)}`, 'expect-exit 0');
+    this.lines.push(
+      `at leader: etcdctl member ${what === 'member-remove' ? 'remove' : 'promote'} ${this.idOf(member)}`,
+      'expect-exit 0',
+    );
     if (what === 'member-remove') this.removed.add(member);
   }
 
@@ -301,7 +344,12 @@ function settingsOf({ version, electionTimeout }: Incident, isSteered: boolean):
   const profile = version?.startsWith('3.4') === true ? ['--profile 3.4.23'] : [];
   return [
     ...profile,
-    ...(isSteered ? STEERED : [`--election-timeout ${electionTimeout}ms`, `--heartbeat ${Math.round(electionTimeout / 10)}ms`]),
+    ...(isSteered
+      ? STEERED
+      : [
+          `--election-timeout ${electionTimeout}ms`,
+          `--heartbeat ${Math.round(electionTimeout / 10)}ms`,
+        ]),
   ];
 }
 
@@ -310,21 +358,31 @@ function settingsOf({ version, electionTimeout }: Incident, isSteered: boolean):
  * @param incident one part at most: each seed plays all its events
  * @param seed one of {@link SEEDS}, from 1
  */
-export function writeScenario(incident: Incident, seed: number, notes: ScenarioNotes): WrittenScenario {
+export function writeScenario(
+  incident: Incident,
+  seed: number,
+  notes: ScenarioNotes,
+): WrittenScenario {
   const first = incident.events.find(({ what }) => what === 'leader');
   const names = numbered(incident);
   if (first?.term === undefined) return { type: 'error', reason: { type: 'no-leader' } };
-  if (incident.initial.length > MEMBERS_MAX) return { type: 'error', reason: { type: 'too-many-members', max: MEMBERS_MAX } };
+  if (incident.initial.length > MEMBERS_MAX)
+    return { type: 'error', reason: { type: 'too-many-members', max: MEMBERS_MAX } };
   // A new cluster's first leader has term 2.
   const offset = first.term - 2;
   const isSteered = seed > TIMED_SEEDS || gapsOf(incident) > 1;
   const writer = new Writer(incident, offset, notes, isSteered);
   for (const event of incident.events) writer.take(event);
   writer.end();
-  const renamed = [...names].filter(([name, number]) => name !== number).map(([name, number]) => `# ${notes.renamed(number, name)}`);
+  const renamed = [...names]
+    .filter(([name, number]) => name !== number)
+    .map(([name, number]) => `# ${notes.renamed(number, name)}`);
   const head = [`# ${notes.head}`, ...renamed];
   if (offset !== 0) head.push(`# ${notes.terms(offset)}`);
   if (isSteered) head.push(`# ${notes.steered}`);
-  const begin = [`play new --nodes ${incident.initial.length} --seed ${seed}`, ...settingsOf(incident, isSteered)].join(' ');
+  const begin = [
+    `play new --nodes ${incident.initial.length} --seed ${seed}`,
+    ...settingsOf(incident, isSteered),
+  ].join(' ');
   return { type: 'ok', text: `${[...head, begin, ...writer.lines].join('\n')}\n` };
 }

@@ -26,7 +26,8 @@ function delaysOf(record: LogRecord, member: string): readonly Delay[] {
     const { told, at } = sign;
     if (told.type === 'slow-sync') delays.push({ from: at - told.took, to: at, sign });
     // etcd complains from two heartbeats on; a few milliseconds more are a busy machine.
-    if (told.type === 'heartbeat-late' && told.over >= heartbeat) delays.push({ from: at - told.over - 2 * heartbeat, to: at, sign });
+    if (told.type === 'heartbeat-late' && told.over >= heartbeat)
+      delays.push({ from: at - told.over - 2 * heartbeat, to: at, sign });
   }
   return delays;
 }
@@ -54,8 +55,11 @@ function stallsOf(record: LogRecord, member: string): readonly IncidentEvent[] {
     if (first === undefined || last === undefined) return [];
     const signs = delays.map(({ sign }) => sign);
     const [at, until] = [first.from, Math.max(...delays.map(({ to }) => to))];
-    const batches = delays.filter(({ to }, i) => i === 0 || to > (delays[i - 1]?.to ?? 0) + BATCH).length;
-    const slow = (isSuggested: boolean): IncidentEvent => eventOf('disk-slow', member, signs, { at, from: at, to: at, until, isSuggested });
+    const batches = delays.filter(
+      ({ to }, i) => i === 0 || to > (delays[i - 1]?.to ?? 0) + BATCH,
+    ).length;
+    const slow = (isSuggested: boolean): IncidentEvent =>
+      eventOf('disk-slow', member, signs, { at, from: at, to: at, until, isSuggested });
     if (delays.some(isSync)) return [slow(false)];
     if (batches >= 3) return [slow(true)];
     // A flush of the disk that takes so long is told by a line of its own: the whole process stood still.

@@ -25,27 +25,47 @@ interface Loss {
 }
 
 /** The leader gave its place away, stepped down before anybody missed it, or its process ended. */
-function isGoneOtherwise(record: LogRecord, before: Leadership, next: Leadership, campaign: LogObservation): boolean {
+function isGoneOtherwise(
+  record: LogRecord,
+  before: Leadership,
+  next: Leadership,
+  campaign: LogObservation,
+): boolean {
   const from = campaign.from - 2 * record.electionTimeout;
   return (
     within(record.all('handed-over'), from, next.at).length > 0 ||
-    within(record.all('leader-lost'), before.at, campaign.from).some(({ member, about }) => member === before.leader && about === member) ||
-    within(record.all('higher-term'), before.at, next.at).some(({ told }) => told.left >= before.term && told.term > told.left + 1) ||
-    within(record.all('stream-lost'), from, campaign.to).some(({ about, told }) => about === before.leader && told.loss === 'broken')
+    within(record.all('leader-lost'), before.at, campaign.from).some(
+      ({ member, about }) => member === before.leader && about === member,
+    ) ||
+    within(record.all('higher-term'), before.at, next.at).some(
+      ({ told }) => told.left >= before.term && told.term > told.left + 1,
+    ) ||
+    within(record.all('stream-lost'), from, campaign.to).some(
+      ({ about, told }) => about === before.leader && told.loss === 'broken',
+    )
   );
 }
 
 /** Leaders that were followed by another, and followers whose connections fell silent. */
-function lossesOf(record: LogRecord, leaderships: readonly Leadership[], timeout: number): readonly Loss[] {
+function lossesOf(
+  record: LogRecord,
+  leaderships: readonly Leadership[],
+  timeout: number,
+): readonly Loss[] {
   const losses: Loss[] = [];
   for (const [index, leadership] of leaderships.entries()) {
     const before = leaderships[index - 1];
-    const campaign = within(record.all('campaign'), before?.at ?? 0, leadership.at).findLast(({ member }) => member === leadership.leader);
-    if (before === undefined || before.leader === leadership.leader || campaign === undefined) continue;
-    if (isGoneOtherwise(record, before, leadership, campaign)) continue;
-    const lost = within(record.all('leader-lost'), campaign.at - timeout, leadership.at + timeout).filter(
-      ({ about }) => about === before.leader,
+    const campaign = within(record.all('campaign'), before?.at ?? 0, leadership.at).findLast(
+      ({ member }) => member === leadership.leader,
     );
+    if (before === undefined || before.leader === leadership.leader || campaign === undefined)
+      continue;
+    if (isGoneOtherwise(record, before, leadership, campaign)) continue;
+    const lost = within(
+      record.all('leader-lost'),
+      campaign.at - timeout,
+      leadership.at + timeout,
+    ).filter(({ about }) => about === before.leader);
     if (lost.length > 0 && lost.every(({ member }) => member !== before.leader))
       losses.push({
         member: before.leader,
@@ -61,7 +81,12 @@ function lossesOf(record: LogRecord, leaderships: readonly Leadership[], timeout
     if (sign.told.type === 'stream-up') gone.delete(pair);
     if (sign.told.type !== 'stream-lost' || sign.told.loss !== 'silent' || gone.has(pair)) continue;
     gone.add(pair);
-    losses.push({ member: sign.about, from: sign.from - READ_TIMEOUT, to: sign.to - READ_TIMEOUT + READ_PAUSE, signs: [sign] });
+    losses.push({
+      member: sign.about,
+      from: sign.from - READ_TIMEOUT,
+      to: sign.to - READ_TIMEOUT + READ_PAUSE,
+      signs: [sign],
+    });
   }
   return losses.toSorted((a, b) => a.from - b.from);
 }
@@ -82,31 +107,63 @@ export function findVanished(
       [known, found].flatMap((events) => inForce(events, one, loss.from, loss.to + timeout));
     if (isDown(known, member, at) || trouble(member).length > 0) continue;
     // It is the one who lost them all that is alone.
-    if (signs.some((sign) => trouble(sign.member).some(({ what }) => what === 'cut' || what === 'freeze'))) continue;
+    if (
+      signs.some((sign) =>
+        trouble(sign.member).some(({ what }) => what === 'cut' || what === 'freeze'),
+      )
+    )
+      continue;
     // A leader that gave its place away, or heard of a newer term, had not vanished.
     const spoke = findFrom(record.own(member), loss.to, ({ told }) => told.type !== 'line');
-    const back = spoke ?? findFrom(record.all('stream-up'), loss.to, ({ about, member: by }) => about === member && by !== member);
+    const back =
+      spoke ??
+      findFrom(
+        record.all('stream-up'),
+        loss.to,
+        ({ about, member: by }) => about === member && by !== member,
+      );
     const last = signs.at(-1)?.at ?? at;
     if (spoke !== undefined && spoke.at <= last + timeout / 10) continue;
     const isStill =
       spoke !== undefined ||
-      within(record.all('unreachable'), at, back?.at ?? Infinity).some(({ about, told }) => about === member && told.why === 'no-answer');
-    found.push(eventOf(isStill ? 'freeze' : 'cut', member, signs, { at, from: loss.from, to: loss.to, isSuggested: true }));
+      within(record.all('unreachable'), at, back?.at ?? Infinity).some(
+        ({ about, told }) => about === member && told.why === 'no-answer',
+      );
+    found.push(
+      eventOf(isStill ? 'freeze' : 'cut', member, signs, {
+        at,
+        from: loss.from,
+        to: loss.to,
+        isSuggested: true,
+      }),
+    );
     // A process that was ended while it stood still never went on: who speaks is the next one.
-    const isEnded = spoke !== undefined && isDown(known, member, spoke.told.type === 'killed' ? spoke.at : spoke.at - 1);
+    const isEnded =
+      spoke !== undefined &&
+      isDown(known, member, spoke.told.type === 'killed' ? spoke.at : spoke.at - 1);
     if (back !== undefined && !isEnded)
-      found.push(eventOf(isStill ? 'thaw' : 'heal', member, [back], { from: loss.to, isSuggested: true }));
+      found.push(
+        eventOf(isStill ? 'thaw' : 'heal', member, [back], { from: loss.to, isSuggested: true }),
+      );
     found.sort((a, b) => a.at - b.at);
   }
   return found;
 }
 
 /** What had befallen a member by `to` and was not over before `from`. @param events in order of time */
-function inForce(events: readonly IncidentEvent[], member: string, from: number, to: number): readonly IncidentEvent[] {
+function inForce(
+  events: readonly IncidentEvent[],
+  member: string,
+  from: number,
+  to: number,
+): readonly IncidentEvent[] {
   const back = within(events, -Infinity, from).findLast(
     (event) => event.member === member && ['start', 'heal', 'thaw'].includes(event.what),
   );
   return within(events, back?.at ?? -Infinity, to).filter(
-    (event) => event.member === member && EXPLAINED.includes(event.what) && (event.until ?? Infinity) >= from,
+    (event) =>
+      event.member === member &&
+      EXPLAINED.includes(event.what) &&
+      (event.until ?? Infinity) >= from,
   );
 }

@@ -1,7 +1,12 @@
 /** Whether there is an order of a history's operations that explains all answers. */
 
 import { searchOrder, type Interval } from '#analysis/checker/guarantees/search.ts';
-import { historyModel, initialValues, type Counting, type ModelName } from '#analysis/jepsen/model.ts';
+import {
+  historyModel,
+  initialValues,
+  type Counting,
+  type ModelName,
+} from '#analysis/jepsen/model.ts';
 import type { ClientOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';
 
@@ -42,7 +47,10 @@ export const STEPS_MAX = 20_000_000;
 /** Once one was given up, the others get so much less: they may still find what is wrong, and nobody waits for each. */
 const AFTER_UNDECIDED = 1 / 20;
 
-export const rulesFor = (model: ModelName, { operations, isLog, isVersioned }: History): HistoryRules => ({
+export const rulesFor = (
+  model: ModelName,
+  { operations, isLog, isVersioned }: History,
+): HistoryRules => ({
   model,
   revisions: 'whole',
   isVersioned,
@@ -53,7 +61,9 @@ export const rulesFor = (model: ModelName, { operations, isLog, isVersioned }: H
 /**
  * Operations in groups that touch no key of each other: they can be ordered apart (Herlihy and Wing 1990, theorem 1).
  */
-export function independentParts(operations: readonly ClientOperation[]): readonly (readonly ClientOperation[])[] {
+export function independentParts(
+  operations: readonly ClientOperation[],
+): readonly (readonly ClientOperation[])[] {
   const parent = new Map<string, string>();
   const rootOf = (key: string): string => {
     let root = key;
@@ -62,7 +72,9 @@ export function independentParts(operations: readonly ClientOperation[]): readon
   };
   for (const { steps } of operations) {
     const [first, ...others] = steps.map(({ key }) => rootOf(key));
-    for (const other of others) if (first !== undefined && rootOf(other) !== rootOf(first)) parent.set(rootOf(other), rootOf(first));
+    for (const other of others)
+      if (first !== undefined && rootOf(other) !== rootOf(first))
+        parent.set(rootOf(other), rootOf(first));
   }
   const parts = new Map<string, ClientOperation[]>();
   for (const operation of operations) {
@@ -85,15 +97,24 @@ const intervalOf = (operation: ClientOperation): Interval<ClientOperation, true>
 /** A store is at revision 1, or later if other keys were written before. A key that is not there has no version. */
 const countingOf = ({ revisions, isVersioned }: HistoryRules, initial: Value): Counting => ({
   first: Number(!isVersioned),
-  gaps: revisions === 'rising' ? 'anywhere' : isVersioned && initial !== ANYTHING ? 'nowhere' : 'before',
+  gaps:
+    revisions === 'rising'
+      ? 'anywhere'
+      : isVersioned && initial !== ANYTHING
+        ? 'nowhere'
+        : 'before',
 });
 
 /** Whether operations that belong together can be ordered, from one of the initial values. */
 export function checkPart(part: readonly ClientOperation[], rules: HistoryRules): HistoryVerdict {
   const { model, initial, revisions, isVersioned, stepsMax } = rules;
   const steps = part.flatMap((one) => one.steps);
-  const isCounted = revisions !== 'off' && (isVersioned || model === 'etcd') && part.some(({ revision }) => revision !== undefined);
-  const named = (places: readonly number[]): readonly ClientOperation[] => places.flatMap((at) => part[at] ?? []);
+  const isCounted =
+    revisions !== 'off' &&
+    (isVersioned || model === 'etcd') &&
+    part.some(({ revision }) => revision !== undefined);
+  const named = (places: readonly number[]): readonly ClientOperation[] =>
+    places.flatMap((at) => part[at] ?? []);
   let undecided: HistoryVerdict | undefined;
   let wrong: HistoryVerdict | undefined;
   for (const value of initial) {
@@ -104,17 +125,25 @@ export function checkPart(part: readonly ClientOperation[], rules: HistoryRules)
     );
     if (end.type === 'ordered') return { type: 'linearizable', orders: [named(end.order)] };
     if (end.type === 'undecided') undecided ??= end;
-    else wrong ??= { type: 'not linearizable', part, best: named(end.best), stuck: named(end.stuck) };
+    else
+      wrong ??= { type: 'not linearizable', part, best: named(end.best), stuck: named(end.stuck) };
   }
   return undecided ?? wrong ?? { type: 'not linearizable', part, best: [], stuck: [] };
 }
 
-export function checkClientHistory(operations: readonly ClientOperation[], rules: HistoryRules): HistoryVerdict {
-  const parts = rules.model === 'etcd' && !rules.isVersioned ? [operations] : independentParts(operations);
+export function checkClientHistory(
+  operations: readonly ClientOperation[],
+  rules: HistoryRules,
+): HistoryVerdict {
+  const parts =
+    rules.model === 'etcd' && !rules.isVersioned ? [operations] : independentParts(operations);
   const orders: (readonly ClientOperation[])[] = [];
   let undecided: HistoryVerdict | undefined;
   for (const part of parts) {
-    const verdict = checkPart(part, undecided === undefined ? rules : { ...rules, stepsMax: rules.stepsMax * AFTER_UNDECIDED });
+    const verdict = checkPart(
+      part,
+      undecided === undefined ? rules : { ...rules, stepsMax: rules.stepsMax * AFTER_UNDECIDED },
+    );
     if (verdict.type === 'not linearizable') return verdict;
     if (verdict.type === 'undecided') undecided ??= verdict;
     else orders.push(...verdict.orders);

@@ -7,10 +7,22 @@ import { parseEDNString } from 'edn-data/dist/parse.js';
 import { eventOf, type HistoryEvent, type ReadEvents } from '#analysis/jepsen/event.ts';
 import { isList, textOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
 
-const OPTIONS = { mapAs: 'map', keywordAs: 'string', listAs: 'array', setAs: 'array', symbolAs: 'string', charAs: 'string' } as const;
+const OPTIONS = {
+  mapAs: 'map',
+  keywordAs: 'string',
+  listAs: 'array',
+  setAs: 'array',
+  symbolAs: 'string',
+  charAs: 'string',
+} as const;
 
 /** The result of parsing with these options. `#inst` gives a date, and other tags give `{ tag, val }`. */
-type Edn = Exclude<Plain, object> | { toJSON(): string } | readonly Edn[] | Map<Edn, Edn> | { readonly tag: string; readonly val: Edn };
+type Edn =
+  | Exclude<Plain, object>
+  | { toJSON(): string }
+  | readonly Edn[]
+  | Map<Edn, Edn>
+  | { readonly tag: string; readonly val: Edn };
 
 /** The parser takes quadratic time in the length of a symbol or a number. */
 const WORD_MAX = 4096;
@@ -18,7 +30,10 @@ const STRING_OR_WORD = /"[^"\\]*(?:\\.[^"\\]*)*"?|[^ \t\n,"[\]{}()]+/gs;
 
 /** Reads one value. @throws where the text is none */
 function parse(text: string): Plain {
-  if (text.length > WORD_MAX && text.match(STRING_OR_WORD)?.some((word) => word.length > WORD_MAX && !word.startsWith('"')))
+  if (
+    text.length > WORD_MAX &&
+    text.match(STRING_OR_WORD)?.some((word) => word.length > WORD_MAX && !word.startsWith('"'))
+  )
     throw new SyntaxError(`a word is longer than ${WORD_MAX} characters`);
   const long = withLongNumbers(text, (digits) => `${digits}N`);
   return untagged(parseEDNString(long, OPTIONS) as Edn); // follows from the options
@@ -27,7 +42,10 @@ function parse(text: string): Plain {
 /** Drops tags: a record such as `#jepsen.history.Op{…}` becomes its map. */
 function untagged(edn: Edn): Plain {
   if (typeof edn !== 'object' || edn === null) return edn;
-  if (edn instanceof Map) return Object.fromEntries([...edn].map(([key, value]) => [textOf(untagged(key)) ?? 'nil', untagged(value)]));
+  if (edn instanceof Map)
+    return Object.fromEntries(
+      [...edn].map(([key, value]) => [textOf(untagged(key)) ?? 'nil', untagged(value)]),
+    );
   if ('toJSON' in edn) return edn.toJSON();
   return 'tag' in edn ? untagged(edn.val) : edn.map(untagged);
 }
@@ -68,7 +86,8 @@ export function readEdn(text: string): ReadEvents {
       end = index + 1;
     }
   }
-  if (depth > 0) return { type: 'error', line, message: 'the operation that begins here has no end' };
+  if (depth > 0)
+    return { type: 'error', line, message: 'the operation that begins here has no end' };
   return strange(text.length) ?? { type: 'ok', events };
 }
 
@@ -109,7 +128,8 @@ export function readJepsenLog(text: string): ReadEvents {
     const [, process = '', type = '', f = '', rest = 'nil'] = LOGGED.exec(line) ?? [];
     if (process === '') continue; // other lines of the log
     const read = valueAndError(rest);
-    if (read === undefined) return { type: 'error', line: i + 1, message: `cannot read the value ${rest}` };
+    if (read === undefined)
+      return { type: 'error', line: i + 1, message: `cannot read the value ${rest}` };
     const event = eventOf({ process, type, f, ...read }, i + 1);
     if (typeof event === 'string') return { type: 'error', line: i + 1, message: event };
     events.push(event);

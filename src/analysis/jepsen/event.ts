@@ -28,13 +28,26 @@ const TYPES: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail', 'info']);
 const DEPTH_MAX = 64;
 
 /** An event out of a map of EDN or JSON; a text says what is wrong with it. */
-export function eventOf(map: { readonly [name: string]: Plain }, line: number): HistoryEvent | string {
+export function eventOf(
+  map: { readonly [name: string]: Plain },
+  line: number,
+): HistoryEvent | string {
   const { process, type, f, key, value, time, error } = map;
-  if (isDeeperThan([process, type, f, key, value, time], DEPTH_MAX)) return `a value is nested more than ${DEPTH_MAX} levels deep`;
+  if (isDeeperThan([process, type, f, key, value, time], DEPTH_MAX))
+    return `a value is nested more than ${DEPTH_MAX} levels deep`;
   const kind = textOf(type)?.replace(/^:/, '');
-  if (kind === undefined || !TYPES.has(kind)) return `type is ${textOf(type) ?? 'missing'}: there are invoke, ok, fail and info`;
+  if (kind === undefined || !TYPES.has(kind))
+    return `type is ${textOf(type) ?? 'missing'}: there are invoke, ok, fail and info`;
   if (process === undefined || process === null) return 'process is missing';
   const hasError = error !== undefined && error !== null;
-  const common = { line, process: String(textOf(process)), key: textOf(key), value, time: textOf(time), version: undefined, hasError };
+  const common = {
+    line,
+    process: String(textOf(process)),
+    key: textOf(key),
+    value,
+    time: textOf(time),
+    version: undefined,
+    hasError,
+  };
   return { ...common, type: kind as HistoryEvent['type'], f: textOf(f)?.replace(/^:/, '') ?? '' }; // one of TYPES
 }

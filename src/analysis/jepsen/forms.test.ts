@@ -11,7 +11,9 @@ import { operationText } from '#analysis/jepsen/operation-text.ts';
 function judge(text: string, wanted: Wanted = {}): string | readonly string[] {
   const judged = checkHistoryFile(text, wanted);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
-  return judged.verdict.type === 'not linearizable' ? judged.verdict.part.map(operationText) : judged.verdict.type;
+  return judged.verdict.type === 'not linearizable'
+    ? judged.verdict.part.map(operationText)
+    : judged.verdict.type;
 }
 
 /** An event a line, `TYPE PROCESS F VALUE`; a time, an index and so on stand in some files. */
@@ -38,8 +40,12 @@ const KEYED = [
 
 describe('keys inside the values', () => {
   it('are registers of their own', () => {
-    expect(judge(edn(', :time 12, :error :timeout', ...KEYED, 'ok 7 read [1 4]'))).toBe('linearizable');
-    expect(judge(edn('', ...KEYED, 'ok 7 read [1 3]'))).toEqual(['process 7: read 1 → 3, line 10 to 11']);
+    expect(judge(edn(', :time 12, :error :timeout', ...KEYED, 'ok 7 read [1 4]'))).toBe(
+      'linearizable',
+    );
+    expect(judge(edn('', ...KEYED, 'ok 7 read [1 3]'))).toEqual([
+      'process 7: read 1 → 3, line 10 to 11',
+    ]);
   });
 
   it('may have a tag, and a compare-and-set of three', () => {
@@ -53,7 +59,11 @@ describe('keys inside the values', () => {
     );
     expect(judge(`${text}\n${edn('', 'ok 0 read ["a" 2]')}`)).toBe('linearizable');
     expect(judge(`${text}\n${edn('', 'ok 0 read ["a" 1]')}`)).toHaveLength(3);
-    expect(judge(`${text.replaceAll('["a"', '#jepsen.independent.Tuple["a"')}\n${edn('', 'ok 0 read ["a" 2]')}`)).toBe('linearizable');
+    expect(
+      judge(
+        `${text.replaceAll('["a"', '#jepsen.independent.Tuple["a"')}\n${edn('', 'ok 0 read ["a" 2]')}`,
+      ),
+    ).toBe('linearizable');
   });
 
   it('stand beside versions in the tests of etcd, which count the writes of a key', () => {
@@ -71,14 +81,23 @@ describe('keys inside the values', () => {
     expect(judge(edn('', ...events, 'ok 0 read [0 [2 4]]'))).toBe('linearizable');
     expect(judge(edn('', ...events, 'ok 0 read [0 [1 4]]'))).toHaveLength(3);
     // The same of one key alone, as Jepsen keeps it beside the whole.
-    const alone = [...events, 'ok 0 read [0 [2 4]]'].map((event) => event.replace(/\[0 (.*)\]$/, '$1'));
+    const alone = [...events, 'ok 0 read [0 [2 4]]'].map((event) =>
+      event.replace(/\[0 (.*)\]$/, '$1'),
+    );
     expect(judge(edn('', ...alone))).toBe('linearizable');
     expect(judge(edn('', ...alone.slice(0, -1), 'ok 0 read [3 4]'))).toHaveLength(3);
   });
 });
 
 describe('the smallest part', () => {
-  const before = ['invoke 0 write 5', 'ok 0 write 5', 'invoke 0 write 1', 'ok 0 write 1', 'invoke 0 write 2', 'ok 0 write 2'];
+  const before = [
+    'invoke 0 write 5',
+    'ok 0 write 5',
+    'invoke 0 write 1',
+    'ok 0 write 1',
+    'invoke 0 write 2',
+    'ok 0 write 2',
+  ];
   const stale = ['invoke 1 read', 'ok 1 read 1', 'invoke 0 write 1', 'ok 0 write 1'];
 
   it('has the write that an old value is from, not one that came later', () => {
@@ -93,7 +112,8 @@ describe('the smallest part', () => {
     let version = 0;
     const versioned = [...before, ...stale].map((event) => {
       const [type = '', , f = '', value] = event.split(' ');
-      if (type === 'invoke') return f === 'read' ? 'invoke 1 read [nil nil]' : `invoke 0 write [nil ${value}]`;
+      if (type === 'invoke')
+        return f === 'read' ? 'invoke 1 read [nil nil]' : `invoke 0 write [nil ${value}]`;
       return f === 'read' ? 'ok 1 read [2 1]' : `ok 0 write [${++version} ${value}]`;
     });
     expect(judge(edn('', ...versioned))).toHaveLength(3);
@@ -101,16 +121,24 @@ describe('the smallest part', () => {
 });
 
 describe('transactions that are called by what they do', () => {
-  const events = ['invoke 2 write [[:w 9 2]]', 'ok 2 write [[:w 9 2]]', 'invoke 3 read [[:r 9 nil] [:r 8 nil]]'];
+  const events = [
+    'invoke 2 write [[:w 9 2]]',
+    'ok 2 write [[:w 9 2]]',
+    'invoke 3 read [[:r 9 nil] [:r 8 nil]]',
+  ];
   it('are judged as such', () => {
     expect(judge(edn('', ...events, 'ok 3 read [[:r 9 2] [:r 8 nil]]'))).toBe('linearizable');
-    expect(judge(edn('', ...events, 'ok 3 read [[:r 9 5] [:r 8 nil]]'))).toEqual(['process 3: read 9 → 5; read 8 → ?, line 3 to 4']);
+    expect(judge(edn('', ...events, 'ok 3 read [[:r 9 5] [:r 8 nil]]'))).toEqual([
+      'process 3: read 9 → 5; read 8 → ?, line 3 to 4',
+    ]);
   });
 });
 
 describe('a log of Jepsen', () => {
   const log = (...lines: readonly string[]) =>
-    lines.map((line) => `2023-04-11 10:21:17,635{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ${line}`).join('\n');
+    lines
+      .map((line) => `2023-04-11 10:21:17,635{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ${line}`)
+      .join('\n');
   const before = [
     '0\t:invoke\t:write\t3',
     '0\t:info\t:write\t3\t:timeout',
@@ -122,15 +150,33 @@ describe('a log of Jepsen', () => {
   it('says behind the value what went wrong: then a compare-and-set has seen nothing', () => {
     const refused = ['5\t:invoke\t:cas\t[3 4]', '5\t:fail\t:cas\t[3 4]'];
     expect(judge(log(...before, ...refused))).toHaveLength(3);
-    expect(judge(log(...before, ...refused.with(1, '5\t:fail\t:cas\t[3 4]\t[:not-found "no key"]')))).toBe('linearizable');
-    expect(judge(log(...before, ...refused.with(1, '5\t:fail\t:cas\t[3 4]\tConnection refused (os error 111)')))).toBe('linearizable');
+    expect(
+      judge(log(...before, ...refused.with(1, '5\t:fail\t:cas\t[3 4]\t[:not-found "no key"]'))),
+    ).toBe('linearizable');
+    expect(
+      judge(
+        log(
+          ...before,
+          ...refused.with(1, '5\t:fail\t:cas\t[3 4]\tConnection refused (os error 111)'),
+        ),
+      ),
+    ).toBe('linearizable');
   });
 });
 
 describe('operations without an answer', () => {
   it('do not have to be told apart where they do the same, or nothing', () => {
-    const lost = Array.from({ length: 60 }, (_, process) => [`invoke ${process + 9} ${process % 2 === 0 ? 'write 3' : 'read'}`]).flat();
-    const answered = ['invoke 0 write 1', 'ok 0 write 1', 'invoke 1 write 2', 'ok 1 write 2', 'invoke 1 read', 'ok 1 read 1'];
+    const lost = Array.from({ length: 60 }, (_, process) => [
+      `invoke ${process + 9} ${process % 2 === 0 ? 'write 3' : 'read'}`,
+    ]).flat();
+    const answered = [
+      'invoke 0 write 1',
+      'ok 0 write 1',
+      'invoke 1 write 2',
+      'ok 1 write 2',
+      'invoke 1 read',
+      'ok 1 read 1',
+    ];
     expect(judge(edn('', ...lost, ...answered))).toEqual([
       'process 0: write 1, line 61 to 62',
       'process 1: write 2, line 63 to 64',
@@ -140,32 +186,74 @@ describe('operations without an answer', () => {
 });
 
 describe('a value that nobody wrote', () => {
-  const events = ['invoke 0 write 3', 'ok 0 write 3', 'invoke 1 write 4', 'ok 1 write 4', 'invoke 1 read', 'ok 1 read 7'];
+  const events = [
+    'invoke 0 write 3',
+    'ok 0 write 3',
+    'invoke 1 write 4',
+    'ok 1 write 4',
+    'invoke 1 read',
+    'ok 1 read 7',
+  ];
   it('is wrong by itself, among however many operations', () => {
     expect(judge(edn('', ...events))).toEqual(['process 1: read → 7, line 5 to 6']);
   });
 
   it('is right where the beginning is not known, and nothing was written since', () => {
     expect(judge(edn('', ...events.slice(4)), { initial: ['?'] })).toBe('linearizable');
-    expect(judge(edn('', ...events.slice(4), 'invoke 1 read', 'ok 1 read 8'), { initial: ['?'] })).toHaveLength(2);
+    expect(
+      judge(edn('', ...events.slice(4), 'invoke 1 read', 'ok 1 read 8'), { initial: ['?'] }),
+    ).toHaveLength(2);
     expect(judge(edn('', ...events), { initial: ['?'] })).not.toBe('linearizable');
   });
 
   it('is told from its neighbours by all of its digits', () => {
     const [one, other] = ['1768913364476147350', '1768913364476147351'];
-    expect(judge(edn('', `invoke 0 write ${one}`, `ok 0 write ${one}`, 'invoke 0 read', `ok 0 read ${one}`))).toBe('linearizable');
-    expect(judge(edn('', `invoke 0 write ${one}`, `ok 0 write ${one}`, 'invoke 0 read', `ok 0 read ${other}`))).toHaveLength(1);
+    expect(
+      judge(
+        edn('', `invoke 0 write ${one}`, `ok 0 write ${one}`, 'invoke 0 read', `ok 0 read ${one}`),
+      ),
+    ).toBe('linearizable');
+    expect(
+      judge(
+        edn(
+          '',
+          `invoke 0 write ${one}`,
+          `ok 0 write ${one}`,
+          'invoke 0 read',
+          `ok 0 read ${other}`,
+        ),
+      ),
+    ).toHaveLength(1);
   });
 });
 
 describe('JSON', () => {
   const put = { value: 1, key: 'x', op: 'put', end: 12, begin: 0, client: 3 };
-  const get = (value: number) => ({ client: 'b', note: 'more', begin: 15, end: 22, op: 'get', key: 'x', value });
+  const get = (value: number) => ({
+    client: 'b',
+    note: 'more',
+    begin: 15,
+    end: 22,
+    op: 'get',
+    key: 'x',
+    value,
+  });
   it.each([
-    ['in any order of the fields, with numbers', (...all: readonly unknown[]) => all.map((one) => JSON.stringify(one)).join('\n')],
-    ['with room inside the braces', (...all: readonly unknown[]) => all.map((one) => JSON.stringify(one).replace('{', '{ ')).join('\r\n')],
+    [
+      'in any order of the fields, with numbers',
+      (...all: readonly unknown[]) => all.map((one) => JSON.stringify(one)).join('\n'),
+    ],
+    [
+      'with room inside the braces',
+      (...all: readonly unknown[]) =>
+        all.map((one) => JSON.stringify(one).replace('{', '{ ')).join('\r\n'),
+    ],
     ['as a list', (...all: readonly unknown[]) => JSON.stringify(all)],
-    ['as a list, a line each', (...all: readonly unknown[]) => `[\n${all.map((one) => JSON.stringify(one)).join(',\n')}\n]\n`],
+    [
+      'as a list, a line each',
+      (...all: readonly unknown[]) =>
+        `[\n${all.map((one) => JSON.stringify(one)).join(',\n')}\n]\n`,
+    ],
     ['as a list over many lines', (...all: readonly unknown[]) => JSON.stringify(all, null, 2)],
   ])('%s', (_, write) => {
     expect(judge(write(put, get(1)))).toBe('linearizable');
@@ -177,9 +265,12 @@ describe('JSON', () => {
       '"begin":1768913364454407050,"end":1768913364454407150,"op":"put"',
       '"begin":1768913364454417050,"end":1768913364454417150,"op":"get"',
     ];
-    const text = (value: string) => `{"client":"a","value":"1",${lines[0]}}\n{"client":"a","value":"${value}",${lines[1]}}`;
+    const text = (value: string) =>
+      `{"client":"a","value":"1",${lines[0]}}\n{"client":"a","value":"${value}",${lines[1]}}`;
     expect(judge(text('1'))).toBe('linearizable');
-    expect(judge(text('2'))).toEqual(['process a: read → "2", 1768913364454417050 to 1768913364454417150']);
+    expect(judge(text('2'))).toEqual([
+      'process a: read → "2", 1768913364454417050 to 1768913364454417150',
+    ]);
   });
 
   it('may have the events of Jepsen', () => {
@@ -206,7 +297,14 @@ describe('JSON', () => {
 });
 
 describe('a stale read is found', () => {
-  const events = ['invoke 0 write 1', 'ok 0 write 1', 'invoke 0 write 2', 'ok 0 write 2', 'invoke 1 read', 'ok 1 read 1'];
+  const events = [
+    'invoke 0 write 1',
+    'ok 0 write 1',
+    'invoke 0 write 2',
+    'ok 0 write 2',
+    'invoke 1 read',
+    'ok 1 read 1',
+  ];
   const maps = edn('', ...events);
 
   it('in a vector on one line, as Clojure prints it', () => {
@@ -220,7 +318,9 @@ describe('a stale read is found', () => {
   });
 
   it('in a whole log, between the setup and the analysis', () => {
-    const lines = events.map((event) => event.replace(/^(\S+) (\S+) /, 'INFO jepsen.util $2\t:$1\t:')).join('\n');
+    const lines = events
+      .map((event) => event.replace(/^(\S+) (\S+) /, 'INFO jepsen.util $2\t:$1\t:'))
+      .join('\n');
     const log = `${'INFO jepsen.db Setting up\n'.repeat(300)}${lines}\n :op {:process 1 :type :ok :f :read :value 1}\n`;
     expect(judge(log)).toContain('process 1: read → 1, line 305 to 306');
   });
@@ -228,7 +328,16 @@ describe('a stale read is found', () => {
 
 describe('values are compared exactly', () => {
   const writeThenRead = (written: string, read: string): string | readonly string[] =>
-    judge(edn('', `invoke 0 write ${written}`, `ok 0 write ${written}`, 'invoke 1 read', `ok 1 read ${read}`), { initial: [undefined] });
+    judge(
+      edn(
+        '',
+        `invoke 0 write ${written}`,
+        `ok 0 write ${written}`,
+        'invoke 1 read',
+        `ok 1 read ${read}`,
+      ),
+      { initial: [undefined] },
+    );
 
   it.each([
     ['{:a 1 :b 2}', '{:b 2 :a 1}'],
@@ -248,14 +357,18 @@ describe('values are compared exactly', () => {
   });
 
   it('accepts a compound key with a 64-bit integer', () => {
-    expect(judge(edn(', :key [7587869165435862017]', 'invoke 0 write 1', 'ok 0 write 1'))).toBe('linearizable');
+    expect(judge(edn(', :key [7587869165435862017]', 'invoke 0 write 1', 'ok 0 write 1'))).toBe(
+      'linearizable',
+    );
   });
 });
 
 describe('extreme input gives an error', () => {
   it('for a deeply nested value', () => {
     const value = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
-    expect(judge(`{"type":"invoke","process":0,"f":"write","value":${value}}`)).toBe('line 1: a value is nested more than 64 levels deep');
+    expect(judge(`{"type":"invoke","process":0,"f":"write","value":${value}}`)).toBe(
+      'line 1: a value is nested more than 64 levels deep',
+    );
   });
 
   it('for a very long symbol', () => {

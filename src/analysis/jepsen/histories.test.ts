@@ -14,7 +14,9 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 function judge(text: string): string | readonly string[] {
   const judged = checkHistoryFile(text);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
-  return judged.verdict.type === 'not linearizable' ? judged.verdict.part.map(operationText) : judged.verdict.type;
+  return judged.verdict.type === 'not linearizable'
+    ? judged.verdict.part.map(operationText)
+    : judged.verdict.type;
 }
 
 /** As the page gets it. */
@@ -25,9 +27,18 @@ const json = (...lines: readonly unknown[]) => lines.map((line) => JSON.stringif
 describe('a history of our own lines', () => {
   const put = { client: 'a', begin: 0, end: 1, op: 'put', key: 'x', value: '1' };
   it.each([
-    ['a read of what was written', [put, { client: 'b', begin: 2, end: 3, op: 'get', key: 'x', value: '1' }]],
-    ['a read that does not say what it saw', [put, { client: 'b', begin: 2, end: 3, op: 'get', key: 'x' }]],
-    ['a delete of a key that is not there', [{ client: 'a', begin: 0, end: 1, op: 'delete', key: 'x' }]],
+    [
+      'a read of what was written',
+      [put, { client: 'b', begin: 2, end: 3, op: 'get', key: 'x', value: '1' }],
+    ],
+    [
+      'a read that does not say what it saw',
+      [put, { client: 'b', begin: 2, end: 3, op: 'get', key: 'x' }],
+    ],
+    [
+      'a delete of a key that is not there',
+      [{ client: 'a', begin: 0, end: 1, op: 'delete', key: 'x' }],
+    ],
     [
       'a delete of a key that is not there, which makes no revision',
       [
@@ -107,15 +118,26 @@ describe('a history of our own lines', () => {
   it.each([
     ['nothing', []],
     ['a delete that finds nothing', [{ client: 'b', begin: 2, end: 3, op: 'delete', key: 'y' }]],
-    ['a comparison without an answer that cannot have held', [{ client: 'b', begin: 2, op: 'cas', key: 'x', expected: '7', value: '8' }]],
+    [
+      'a comparison without an answer that cannot have held',
+      [{ client: 'b', begin: 2, op: 'cas', key: 'x', expected: '7', value: '8' }],
+    ],
   ])('a revision that is left out is wrong, with %s in between', (_, between) => {
-    const lines = [{ ...put, revision: 1042 }, ...between, { ...put, begin: 4, end: 5, revision: 1044 }];
+    const lines = [
+      { ...put, revision: 1042 },
+      ...between,
+      { ...put, begin: 4, end: 5, revision: 1044 },
+    ];
     expect(shown(json(...lines))).toMatchObject({ verdict: 'not linearizable' });
   });
 
   it.each([
     ['what was appended to a written value', 'put a, append b, get ab, put c, get a', 4],
-    ['a value that was written twice', 'put 1, put 2, get 1, put 3, put 4, put 3, get 3, put 5, put 3, get 3', 2],
+    [
+      'a value that was written twice',
+      'put 1, put 2, get 1, put 3, put 4, put 3, get 3, put 5, put 3, get 3',
+      2,
+    ],
     ['what was deleted', 'put 1, put 2, get 1, put 3, put 4, put 5, delete, get', 2],
   ])('the read that is named is the wrong one, not one of %s', (_, script, wrong) => {
     const lines = script.split(', ').map((one, at) => {
@@ -126,14 +148,18 @@ describe('a history of our own lines', () => {
   });
 
   it('many appends at once are decided, whatever their order was', () => {
-    const appends = 'abcdefghijkl'.split('').map((value) => ({ ...put, client: value, op: 'append', value }));
+    const appends = 'abcdefghijkl'
+      .split('')
+      .map((value) => ({ ...put, client: value, op: 'append', value }));
     const read = { client: 'z', begin: 2, end: 3, op: 'get', key: 'x', value: 'lkjihgfedcba' };
     expect(judge(json(...appends, read))).toBe('linearizable');
     expect(judge(json(...appends, { ...read, value: 'lk' }))).toHaveLength(4);
   });
 
   it('a revision that is given twice is wrong', () => {
-    expect(judge(json({ ...put, revision: 2 }, { ...put, begin: 2, end: 3, revision: 2 }))).toHaveLength(2);
+    expect(
+      judge(json({ ...put, revision: 2 }, { ...put, begin: 2, end: 3, revision: 2 })),
+    ).toHaveLength(2);
   });
 
   it.each([
@@ -147,7 +173,10 @@ describe('a history of our own lines', () => {
 
 describe('a history in the notation of Jepsen', () => {
   it('may be a vector, a list, a map a line, records, or one line', () => {
-    const events = ['{:process 0, :type :invoke, :f :write, :value 3}', '{:process 0, :type :ok, :f :write, :value 3}'];
+    const events = [
+      '{:process 0, :type :invoke, :f :write, :value 3}',
+      '{:process 0, :type :ok, :f :write, :value 3}',
+    ];
     for (const text of [
       `[${events.join('\n ')}]`,
       `(${events.join('\n ')})`,
@@ -163,13 +192,28 @@ describe('a history in the notation of Jepsen', () => {
   });
 
   it('may be the lines of its log, where nil is nothing', () => {
-    const log = (...lines: readonly string[]) => lines.map((line) => `INFO  jepsen.util - ${line.replaceAll(' ', '\t')}`).join('\n');
-    expect(judge(log('0 :invoke :write 3', '0 :ok :write 3', '1 :invoke :read nil', '1 :ok :read nil'))).toHaveLength(2);
-    expect(judge(log('0 :invoke :write 3', '0 :info :write :timed-out', '1 :invoke :read nil', '1 :ok :read nil'))).toBe('linearizable');
+    const log = (...lines: readonly string[]) =>
+      lines.map((line) => `INFO  jepsen.util - ${line.replaceAll(' ', '\t')}`).join('\n');
+    expect(
+      judge(log('0 :invoke :write 3', '0 :ok :write 3', '1 :invoke :read nil', '1 :ok :read nil')),
+    ).toHaveLength(2);
+    expect(
+      judge(
+        log(
+          '0 :invoke :write 3',
+          '0 :info :write :timed-out',
+          '1 :invoke :read nil',
+          '1 :ok :read nil',
+        ),
+      ),
+    ).toBe('linearizable');
   });
 
   it.each([
-    ['{:process 0, :type :begin, :f :write, :value 3}', 'line 1: type is begin: there are invoke, ok, fail and info'],
+    [
+      '{:process 0, :type :begin, :f :write, :value 3}',
+      'line 1: type is begin: there are invoke, ok, fail and info',
+    ],
     ['[{:process 0, :type :invoke, :f :jump, :value 3}]', /^line 1: unknown operation jump/],
     ['[{:process 0, :type :invoke, :f :txn, :value [[:inc 1 2]]}]', /^line 1: unknown transaction/],
     ['hello', 'line 1: neither a list of operations nor one a line'],
@@ -189,23 +233,54 @@ describe('recorded histories', () => {
       isMissing: !existsSync(folder),
       skipReason: 'the third-party client histories are not in ../shared/histories',
     });
-    for (const row of nonEmpty(read('verdicts.tsv').match(/[^\r\n]+/g) ?? [], 'rows in verdicts.tsv')) {
+    for (const row of nonEmpty(
+      read('verdicts.tsv').match(/[^\r\n]+/g) ?? [],
+      'rows in verdicts.tsv',
+    )) {
       const [file = '', model, verdict] = row.split('\t');
-      const judged = checkHistoryFile(read(file), { model: MODELS.find((name) => name === model) ?? 'register' });
+      const judged = checkHistoryFile(read(file), {
+        model: MODELS.find((name) => name === model) ?? 'register',
+      });
       if (judged.type === 'error') throw new Error(`${file}:${judged.line}: ${judged.message}`);
-      expect.soft(judged.verdict.type, `${file} as a ${model}`).toBe(verdict === 'not' ? 'not linearizable' : verdict);
+      expect
+        .soft(judged.verdict.type, `${file} as a ${model}`)
+        .toBe(verdict === 'not' ? 'not linearizable' : verdict);
     }
   });
 });
 
 describe('a history on the page', () => {
-  const write = (client: string, begin: number, end: number, value: string) => ({ client, begin, end, op: 'put', key: 'x', value });
-  const read = (client: string, begin: number, end: number, value: string) => ({ client, begin, end, op: 'get', key: 'x', value });
+  const write = (client: string, begin: number, end: number, value: string) => ({
+    client,
+    begin,
+    end,
+    op: 'put',
+    key: 'x',
+    value,
+  });
+  const read = (client: string, begin: number, end: number, value: string) => ({
+    client,
+    begin,
+    end,
+    op: 'get',
+    key: 'x',
+    value,
+  });
 
   it('has a place for each operation that an order explains', () => {
-    const answer = shown(json(write('a', 0, 10, '1'), write('b', 1, 4, '2'), read('c', 5, 6, '2'), read('c', 7, 9, '1')));
+    const answer = shown(
+      json(
+        write('a', 0, 10, '1'),
+        write('b', 1, 4, '2'),
+        read('c', 5, 6, '2'),
+        read('c', 7, 9, '1'),
+      ),
+    );
     expect(answer).toMatchObject({ verdict: 'linearizable', count: 4 });
-    const places = answer.type === 'judged' ? answer.operations.map(({ text, revision }) => [revision, text]) : [];
+    const places =
+      answer.type === 'judged'
+        ? answer.operations.map(({ text, revision }) => [revision, text])
+        : [];
     expect(places.toSorted(([a], [b]) => Number(a) - Number(b)).map(([, text]) => text)).toEqual([
       'write x "2"',
       'read x → "2"',
@@ -215,17 +290,33 @@ describe('a history on the page', () => {
   });
 
   it('has the times of the file, and begins with the value that is typed', () => {
-    const from = (typed: string) => shownHistory(checkHistoryFile(json(read('a', 17, 23, '1')), { initial: [typedValue(typed)] }));
-    for (const typed of ['"1"', '?']) expect(from(typed)).toMatchObject({ verdict: 'linearizable' });
+    const from = (typed: string) =>
+      shownHistory(
+        checkHistoryFile(json(read('a', 17, 23, '1')), { initial: [typedValue(typed)] }),
+      );
+    for (const typed of ['"1"', '?'])
+      expect(from(typed)).toMatchObject({ verdict: 'linearizable' });
     for (const typed of ['1', 'nil'])
-      expect(from(typed)).toMatchObject({ verdict: 'not linearizable', operations: [{ place: { by: 'time', begin: '17', end: '23' } }] });
+      expect(from(typed)).toMatchObject({
+        verdict: 'not linearizable',
+        operations: [{ place: { by: 'time', begin: '17', end: '23' } }],
+      });
   });
 
   it('is cut down to what is wrong, with those that nothing can follow with', () => {
-    const answer = shown(json(write('a', 0, 1, '1'), write('a', 2, 3, '2'), read('b', 4, 5, '1'), read('b', 6, 7, '2')));
+    const answer = shown(
+      json(
+        write('a', 0, 1, '1'),
+        write('a', 2, 3, '2'),
+        read('b', 4, 5, '1'),
+        read('b', 6, 7, '2'),
+      ),
+    );
     expect(answer).toMatchObject({ verdict: 'not linearizable', count: 4 });
     const operations = answer.type === 'judged' ? answer.operations : [];
     expect(operations.length).toBeLessThan(4);
-    expect(operations.filter(({ isStuck }) => isStuck).map(({ text }) => text)).toEqual(['read x → "1"']);
+    expect(operations.filter(({ isStuck }) => isStuck).map(({ text }) => text)).toEqual([
+      'read x → "1"',
+    ]);
   });
 });

@@ -29,7 +29,9 @@ const time = v.union(
   'a number',
 );
 const name = v.pipe(v.union([text, v.number()], 'a text or a number'), v.transform(String));
-const value = v.nullable(v.union([text, v.number(), v.boolean()], 'a text, a number, true, false or null'));
+const value = v.nullable(
+  v.union([text, v.number(), v.boolean()], 'a text, a number, true, false or null'),
+);
 const step = v.object({
   op: v.picklist(['put', 'get', 'delete', 'cas', 'append']),
   key: v.optional(name, ''),
@@ -37,13 +39,22 @@ const step = v.object({
   expected: v.optional(value),
   ok: v.optional(v.boolean(), true),
 });
-const frame = { client: name, begin: time, end: v.optional(v.nullable(time)), revision: v.optional(v.pipe(v.number(), v.safeInteger())) };
+const frame = {
+  client: name,
+  begin: time,
+  end: v.optional(v.nullable(time)),
+  revision: v.optional(v.pipe(v.number(), v.safeInteger())),
+};
 const several = v.object({ ...frame, ops: v.array(step) });
 const single = v.object({ ...frame, ...step.entries });
 
-function stepOf({ op, key, value, expected, ok }: v.InferOutput<typeof step>, isKnown: boolean): Step {
+function stepOf(
+  { op, key, value, expected, ok }: v.InferOutput<typeof step>,
+  isKnown: boolean,
+): Step {
   // What was refused changed nothing and saw nothing.
-  if (!ok && op !== 'cas' && isKnown) return { type: 'read', key, value: undefined, isKnown: false };
+  if (!ok && op !== 'cas' && isKnown)
+    return { type: 'read', key, value: undefined, isKnown: false };
   switch (op) {
     case 'get':
       return { type: 'read', key, value: valueOf(value), isKnown: isKnown && value !== undefined };
@@ -63,12 +74,18 @@ const isMap = (json: unknown): json is { readonly [name: string]: Plain } =>
 /** @param since an instant near those of the file, from which long times are counted */
 function operationOf(json: unknown, at: number, since: bigint): ClientOperation | string {
   const parsed = v.safeParse(isMap(json) && 'ops' in json ? several : single, json);
-  if (!parsed.success) return parsed.issues.map((issue) => `${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`).join('; ');
+  if (!parsed.success)
+    return parsed.issues
+      .map((issue) => `${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`)
+      .join('; ');
   const { client, begin, end, revision } = parsed.output;
   const isKnown = end !== undefined && end !== null;
   if (isKnown && end < begin) return `it ends (${end}) before it begins (${begin})`;
-  const counted = (instant: number | bigint): number => (typeof instant === 'bigint' ? Number(instant - since) : instant - Number(since));
-  const steps = ('ops' in parsed.output ? parsed.output.ops : [parsed.output]).map((one) => stepOf(one, isKnown));
+  const counted = (instant: number | bigint): number =>
+    typeof instant === 'bigint' ? Number(instant - since) : instant - Number(since);
+  const steps = ('ops' in parsed.output ? parsed.output.ops : [parsed.output]).map((one) =>
+    stepOf(one, isKnown),
+  );
   const times = [String(begin), isKnown ? String(end) : undefined] as const;
   return {
     lines: [at, at],
@@ -87,7 +104,9 @@ interface Item {
 }
 
 /** The objects, with their lines; of a list that is not a line an object, with their places in it. */
-function itemsOf(content: string): readonly Item[] | Extract<HistoryResult, { readonly type: 'error' }> {
+function itemsOf(
+  content: string,
+): readonly Item[] | Extract<HistoryResult, { readonly type: 'error' }> {
   const whole = withLongNumbers(content, (digits) => `"${digits}"`);
   const items: Item[] = [];
   for (const [i, raw] of whole.split('\n').entries()) {
@@ -98,7 +117,11 @@ function itemsOf(content: string): readonly Item[] | Extract<HistoryResult, { re
     } catch (error) {
       const list = listOf(whole);
       if (list !== undefined) return list.map((json, at) => ({ line: at + 1, json }));
-      return { type: 'error', line: i + 1, message: error instanceof Error ? error.message : String(error) };
+      return {
+        type: 'error',
+        line: i + 1,
+        message: error instanceof Error ? error.message : String(error),
+      };
     }
   }
   return items;
@@ -113,7 +136,8 @@ function listOf(text: string): readonly unknown[] | undefined {
   }
 }
 
-export const isJson = (content: string): boolean => /^\s*(?:\[\s*)?\{\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*:/.test(content);
+export const isJson = (content: string): boolean =>
+  /^\s*(?:\[\s*)?\{\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*:/.test(content);
 
 export function readJsonLines(content: string): HistoryResult {
   const items = itemsOf(content);
@@ -123,11 +147,20 @@ export function readJsonLines(content: string): HistoryResult {
   const operations: ClientOperation[] = [];
   const events: HistoryEvent[] = [];
   for (const { line, json } of items) {
-    const read = areEvents ? (isMap(json) ? eventOf(json, line) : 'no object') : operationOf(json, line, since);
+    const read = areEvents
+      ? isMap(json)
+        ? eventOf(json, line)
+        : 'no object'
+      : operationOf(json, line, since);
     if (typeof read === 'string') return { type: 'error', line, message: read };
     if ('steps' in read) operations.push(read);
     else events.push(read);
   }
   if (areEvents) return operationsOf(events, false);
-  return { type: 'ok', operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt), isLog: true, isVersioned: false };
+  return {
+    type: 'ok',
+    operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt),
+    isLog: true,
+    isVersioned: false,
+  };
 }

@@ -1,6 +1,11 @@
 /** A file's text → what is found of its history: for the command line and for the page. */
 
-import { checkClientHistory, rulesFor, type HistoryRules, type HistoryVerdict } from '#analysis/jepsen/check.ts';
+import {
+  checkClientHistory,
+  rulesFor,
+  type HistoryRules,
+  type HistoryVerdict,
+} from '#analysis/jepsen/check.ts';
 import { guessModel, unsuited, type ModelName } from '#analysis/jepsen/model.ts';
 import type { ClientOperation } from '#analysis/jepsen/operation.ts';
 import { operationText } from '#analysis/jepsen/operation-text.ts';
@@ -34,10 +39,24 @@ export function checkHistoryFile(text: string, { model, initial }: Wanted = {}):
   const name = model ?? guessModel(operations, isVersioned);
   const stranger = unsuited(name, operations);
   if (stranger !== undefined)
-    return { type: 'error', line: stranger.lines[0], message: `a ${name} has no such operation: ${operationText(stranger)}` };
-  const rules: HistoryRules = { ...rulesFor(name, history), ...(initial === undefined ? {} : { initial }) };
+    return {
+      type: 'error',
+      line: stranger.lines[0],
+      message: `a ${name} has no such operation: ${operationText(stranger)}`,
+    };
+  const rules: HistoryRules = {
+    ...rulesFor(name, history),
+    ...(initial === undefined ? {} : { initial }),
+  };
   const verdict = checkClientHistory(operations, rules);
-  if (verdict.type !== 'not linearizable') return { type: 'judged', model: name, operations, rules, verdict };
+  if (verdict.type !== 'not linearizable')
+    return { type: 'judged', model: name, operations, rules, verdict };
   const smallest = smallestPart(verdict.part, rules);
-  return { type: 'judged', model: name, operations, rules: smallest.rules, verdict: { ...verdict, part: smallest.part } };
+  return {
+    type: 'judged',
+    model: name,
+    operations,
+    rules: smallest.rules,
+    verdict: { ...verdict, part: smallest.part },
+  };
 }

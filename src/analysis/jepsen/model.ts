@@ -21,7 +21,10 @@ const STEPS: Readonly<Record<ModelName, readonly Step['type'][]>> = {
 const LOCKED = 'locked';
 
 /** The model that the operations speak of. */
-export function guessModel(operations: readonly ClientOperation[], isVersioned: boolean): ModelName {
+export function guessModel(
+  operations: readonly ClientOperation[],
+  isVersioned: boolean,
+): ModelName {
   const steps = operations.flatMap((one) => one.steps);
   const has = (type: Step['type']): boolean => steps.some((step) => step.type === type);
   if (has('acquire') || has('release')) return 'mutex';
@@ -32,16 +35,25 @@ export function guessModel(operations: readonly ClientOperation[], isVersioned: 
 }
 
 /** The first operation that a model does not know. */
-export const unsuited = (model: ModelName, operations: readonly ClientOperation[]): ClientOperation | undefined =>
+export const unsuited = (
+  model: ModelName,
+  operations: readonly ClientOperation[],
+): ClientOperation | undefined =>
   operations.find(({ steps }) => steps.some(({ type }) => !STEPS[model].includes(type)));
 
 /**
  * What may be there at the beginning, where nobody says: Jepsen's registers often begin at 0, keys with texts at an
  * empty one.
  */
-export function initialValues(model: ModelName, isLog: boolean, operations: readonly ClientOperation[]): readonly Value[] {
+export function initialValues(
+  model: ModelName,
+  isLog: boolean,
+  operations: readonly ClientOperation[],
+): readonly Value[] {
   if (isLog || model === 'mutex' || model === 'etcd') return [undefined];
-  const hasTexts = operations.some(({ steps }) => steps.some((step) => 'value' in step && step.value?.startsWith('"') === true));
+  const hasTexts = operations.some(({ steps }) =>
+    steps.some((step) => 'value' in step && step.value?.startsWith('"') === true),
+  );
   return [model === 'kv' && hasTexts ? '""' : '0', undefined];
 }
 
@@ -100,7 +112,13 @@ const UNSEEN = 'unseen';
  */
 function orUnseen(steps: readonly Step[]): (value: string) => string {
   const seen = [
-    ...new Set(steps.flatMap((step) => (step.type === 'read' ? step.value : step.type === 'cas' ? step.expected : undefined) ?? [])),
+    ...new Set(
+      steps.flatMap(
+        (step) =>
+          (step.type === 'read' ? step.value : step.type === 'cas' ? step.expected : undefined) ??
+          [],
+      ),
+    ),
   ];
   return (value) => {
     // Without the quote that ends a text.
@@ -110,12 +128,20 @@ function orUnseen(steps: readonly Step[]): (value: string) => string {
 }
 
 /** @param steps of all operations @param revisions where the operations' revisions have to fit too */
-export function historyModel(steps: readonly Step[], initial: Value, revisions: Counting | undefined): Model<State, ClientOperation, true> {
+export function historyModel(
+  steps: readonly Step[],
+  initial: Value,
+  revisions: Counting | undefined,
+): Model<State, ClientOperation, true> {
   const keys = [...new Set(steps.map(({ key }) => key))];
   const told = orUnseen(steps);
   const place = new Map(keys.map((key, at) => [key, at]));
   return {
-    initial: { values: keys.map(() => initial), revision: revisions?.first ?? 0, isOpen: (revisions?.gaps ?? 'nowhere') !== 'nowhere' },
+    initial: {
+      values: keys.map(() => initial),
+      revision: revisions?.first ?? 0,
+      isOpen: (revisions?.gaps ?? 'nowhere') !== 'nowhere',
+    },
     step(state, operation, isAnswered) {
       let { values, isOpen } = state;
       let least = state.revision;
@@ -126,13 +152,21 @@ export function historyModel(steps: readonly Step[], initial: Value, revisions: 
         if (isWrite(values[at], step, isAnswered === true)) least = state.revision + 1;
         // Nobody knows whether it found something.
         isOpen ||= values[at] === ANYTHING && isDelete(step);
-        if (next !== values[at]) values = values.with(at, step.type === 'append' && next !== undefined ? told(next) : next);
+        if (next !== values[at])
+          values = values.with(
+            at,
+            step.type === 'append' && next !== undefined ? told(next) : next,
+          );
       }
-      if (revisions === undefined) return values === state.values ? state : { values, revision: 0, isOpen: false };
+      if (revisions === undefined)
+        return values === state.values ? state : { values, revision: 0, isOpen: false };
       const { revision } = operation;
       if (revision === undefined) return { values, revision: least, isOpen };
-      return revision === least || (isOpen && revision > least) ? { values, revision, isOpen: revisions.gaps === 'anywhere' } : undefined;
+      return revision === least || (isOpen && revision > least)
+        ? { values, revision, isOpen: revisions.gaps === 'anywhere' }
+        : undefined;
     },
-    name: ({ values, revision, isOpen }) => `${revision}${isOpen ? '+' : ' '}${values.map((value) => value ?? '').join('\u0001')}`,
+    name: ({ values, revision, isOpen }) =>
+      `${revision}${isOpen ? '+' : ' '}${values.map((value) => value ?? '').join('\u0001')}`,
   };
 }

@@ -22,11 +22,16 @@ function stepText(step: Step): string {
 }
 
 /** What it did, without who and when. */
-export const stepsText = ({ steps }: Pick<ClientOperation, 'steps'>): string => steps.map(stepText).join('; ');
+export const stepsText = ({ steps }: Pick<ClientOperation, 'steps'>): string =>
+  steps.map(stepText).join('; ');
 
 export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryPlace {
   const [begin, end] = times[0] === undefined ? lines : times;
-  return { by: times[0] === undefined ? 'line' : 'time', begin: String(begin), end: returnedAt === Infinity ? undefined : end?.toString() };
+  return {
+    by: times[0] === undefined ? 'line' : 'time',
+    begin: String(begin),
+    end: returnedAt === Infinity ? undefined : end?.toString(),
+  };
 }
 
 /** `process 3: read → 4, 12 to 15`: by the file's times, or by its lines where it has none. */

@@ -5,10 +5,21 @@ import type { Value } from '#analysis/jepsen/value.ts';
 /** One thing that an operation did to one key. Registers and locks are keys with the empty name. */
 export type Step =
   /** `value`: what was read; `isKnown` false: the answer does not say what. */
-  | { readonly type: 'read'; readonly key: string; readonly value: Value; readonly isKnown: boolean }
+  | {
+      readonly type: 'read';
+      readonly key: string;
+      readonly value: Value;
+      readonly isKnown: boolean;
+    }
   | { readonly type: 'write' | 'append'; readonly key: string; readonly value: Value }
   /** Compare and set. `done` false: the answer says that another value was there. */
-  | { readonly type: 'cas'; readonly key: string; readonly expected: Value; readonly value: Value; readonly done: boolean }
+  | {
+      readonly type: 'cas';
+      readonly key: string;
+      readonly expected: Value;
+      readonly value: Value;
+      readonly done: boolean;
+    }
   | { readonly type: 'acquire' | 'release'; readonly key: string };
 
 export interface ClientOperation {

@@ -9,29 +9,57 @@ const list = (plain: Plain): readonly Plain[] => (isList(plain) ? plain : []);
 
 /** `[:r 3 nil]`, `[:w 3 1]`, `[:append 3 1]`: a part of a transaction. */
 const isPart = (plain: Plain): boolean =>
-  isList(plain) && plain.length === 3 && /^:?(?:r|w|read|write|append)$/.test(textOf(plain[0]) ?? '');
-const isTransaction = (plain: Plain): boolean => isList(plain) && plain.length > 0 && plain.every(isPart);
+  isList(plain) &&
+  plain.length === 3 &&
+  /^:?(?:r|w|read|write|append)$/.test(textOf(plain[0]) ?? '');
+const isTransaction = (plain: Plain): boolean =>
+  isList(plain) && plain.length > 0 && plain.every(isPart);
 
 /** What an operation did: from what was asked, and what was answered (undefined while nobody knows). */
-function stepsOf(asked: HistoryEvent, answered: HistoryEvent | undefined, isAnswerCertain: boolean): readonly Step[] | string {
+function stepsOf(
+  asked: HistoryEvent,
+  answered: HistoryEvent | undefined,
+  isAnswerCertain: boolean,
+): readonly Step[] | string {
   const key = asked.key ?? '';
   const value = answered?.value ?? asked.value;
-  const read = (name: string, seen: Plain, isKnown: boolean): Step => ({ type: 'read', key: name, value: valueOf(seen), isKnown });
+  const read = (name: string, seen: Plain, isKnown: boolean): Step => ({
+    type: 'read',
+    key: name,
+    value: valueOf(seen),
+    isKnown,
+  });
   // Some call a transaction by what it does.
   const f = isTransaction(asked.value) ? 'txn' : asked.f;
   switch (f) {
     case 'read':
     case 'get':
-      return [read(key, answered?.value, answered !== undefined && (isAnswerCertain || answered.value !== null))];
+      return [
+        read(
+          key,
+          answered?.value,
+          answered !== undefined && (isAnswerCertain || answered.value !== null),
+        ),
+      ];
     case 'write':
     case 'put':
     case 'append':
-      return [{ type: asked.f === 'append' ? 'append' : 'write', key, value: valueOf(asked.value) }];
+      return [
+        { type: asked.f === 'append' ? 'append' : 'write', key, value: valueOf(asked.value) },
+      ];
     case 'delete':
       return [{ type: 'write', key, value: undefined }];
     case 'cas': {
       const [expected, next] = list(asked.value);
-      return [{ type: 'cas', key, expected: valueOf(expected), value: valueOf(next), done: answered?.type !== 'fail' }];
+      return [
+        {
+          type: 'cas',
+          key,
+          expected: valueOf(expected),
+          value: valueOf(next),
+          done: answered?.type !== 'fail',
+        },
+      ];
     }
     case 'acquire':
     case 'release':
@@ -45,7 +73,11 @@ function stepsOf(asked: HistoryEvent, answered: HistoryEvent | undefined, isAnsw
         const action = textOf(what)?.replace(/^:/, '') ?? '';
         // A list that nothing was appended to is read as an empty one.
         if (action === 'r' || action === 'read')
-          return read(at, isList(wanted) && wanted.length === 0 ? null : wanted, answered !== undefined && wanted !== null);
+          return read(
+            at,
+            isList(wanted) && wanted.length === 0 ? null : wanted,
+            answered !== undefined && wanted !== null,
+          );
         return { type: action === 'append' ? 'append' : 'write', key: at, value: valueOf(wanted) };
       });
     default:
@@ -58,23 +90,45 @@ function stepsOf(asked: HistoryEvent, answered: HistoryEvent | undefined, isAnsw
  * @param isAnswerCertain whether a read that answers nil has seen that nothing is there; elsewhere it does not say what
  * it saw
  */
-export function operationsOf(given: readonly HistoryEvent[], isAnswerCertain: boolean): HistoryResult {
+export function operationsOf(
+  given: readonly HistoryEvent[],
+  isAnswerCertain: boolean,
+): HistoryResult {
   // What disturbs the database is written down beside its clients.
-  const { events, isVersioned } = withoutTuples(given.filter(({ process }) => !/^:?nemesis/.test(process)));
+  const { events, isVersioned } = withoutTuples(
+    given.filter(({ process }) => !/^:?nemesis/.test(process)),
+  );
   const open = new Map<string, readonly [asked: HistoryEvent, at: number]>();
   const operations: ClientOperation[] = [];
-  const end = (asked: HistoryEvent, at: number, answered: HistoryEvent | undefined, returnedAt: number): string | undefined => {
+  const end = (
+    asked: HistoryEvent,
+    at: number,
+    answered: HistoryEvent | undefined,
+    returnedAt: number,
+  ): string | undefined => {
     const steps = stepsOf(asked, answered, isAnswerCertain);
     if (typeof steps === 'string') return steps;
     const times = [asked.time, answered?.time] as const;
     const lines = [asked.line, answered?.line] as const;
-    operations.push({ lines, process: asked.process, steps, invokedAt: at, returnedAt, times, revision: answered?.version });
+    operations.push({
+      lines,
+      process: asked.process,
+      steps,
+      invokedAt: at,
+      returnedAt,
+      times,
+      revision: answered?.version,
+    });
     return undefined;
   };
   for (const [at, event] of events.entries()) {
     if (event.type === 'invoke') {
       if (open.has(event.process))
-        return { type: 'error', line: event.line, message: `process ${event.process} begins before it has ended` };
+        return {
+          type: 'error',
+          line: event.line,
+          message: `process ${event.process} begins before it has ended`,
+        };
       open.set(event.process, [event, at]);
       continue;
     }
@@ -82,14 +136,21 @@ export function operationsOf(given: readonly HistoryEvent[], isAnswerCertain: bo
     const [asked, from] = open.get(event.process) ?? [event, -1];
     open.delete(event.process);
     // Another value was there; unless something else is said to have gone wrong.
-    const isObserved = event.type === 'fail' && asked.f === 'cas' && isAnswerCertain && !event.hasError;
+    const isObserved =
+      event.type === 'fail' && asked.f === 'cas' && isAnswerCertain && !event.hasError;
     if (event.type === 'fail' && !isObserved) continue;
-    const problem = event.type === 'info' ? end(asked, from, undefined, Infinity) : end(asked, from, event, at);
+    const problem =
+      event.type === 'info' ? end(asked, from, undefined, Infinity) : end(asked, from, event, at);
     if (problem !== undefined) return { type: 'error', line: event.line, message: problem };
   }
   for (const [asked, at] of open.values()) {
     const problem = end(asked, at, undefined, Infinity);
     if (problem !== undefined) return { type: 'error', line: asked.line, message: problem };
   }
-  return { type: 'ok', operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt), isLog: isAnswerCertain, isVersioned };
+  return {
+    type: 'ok',
+    operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt),
+    isLog: isAnswerCertain,
+    isVersioned,
+  };
 }

@@ -15,7 +15,9 @@ const SHOWN_MAX = 200;
  * its own group leaves it.
  * @returns places by operation, from 1
  */
-function placesOf(orders: readonly (readonly ClientOperation[])[]): ReadonlyMap<ClientOperation, number> {
+function placesOf(
+  orders: readonly (readonly ClientOperation[])[],
+): ReadonlyMap<ClientOperation, number> {
   const timed = orders.flatMap((order) => {
     let at = -Infinity;
     return order.map((operation) => ({ operation, at: (at = Math.max(at, operation.invokedAt)) }));
@@ -31,9 +33,15 @@ export function shownHistory(judged: Judged): HistoryAnswer {
   const { model, operations, rules, verdict } = judged;
   // Of the smallest part once more: how far an order comes.
   const wrong = verdict.type === 'not linearizable' ? checkPart(verdict.part, rules) : undefined;
-  const [best, stuck] = wrong?.type === 'not linearizable' ? [wrong.best, new Set(wrong.stuck)] : [[], new Set<ClientOperation>()];
+  const [best, stuck] =
+    wrong?.type === 'not linearizable'
+      ? [wrong.best, new Set(wrong.stuck)]
+      : [[], new Set<ClientOperation>()];
   const places = placesOf(verdict.type === 'linearizable' ? verdict.orders : [best]);
-  const shown = (verdict.type === 'not linearizable' ? verdict.part : operations).slice(0, SHOWN_MAX);
+  const shown = (verdict.type === 'not linearizable' ? verdict.part : operations).slice(
+    0,
+    SHOWN_MAX,
+  );
   return {
     type: 'judged',
     verdict: verdict.type,

@@ -33,10 +33,14 @@ export function smallestPart(
   if (looser === undefined) return { part: shortestBeginning(part, quick), rules };
   const strange = part.filter((one) => !isExplained(one, part, rules.initial, false));
   const alone = strange.find((one) => checkPart([one], looser).type === 'not linearizable');
-  return { part: alone === undefined ? shrinkToFirstFault(part, looser) : [alone], rules: { ...looser, stepsMax: rules.stepsMax } };
+  return {
+    part: alone === undefined ? shrinkToFirstFault(part, looser) : [alone],
+    rules: { ...looser, stepsMax: rules.stepsMax },
+  };
 }
 
-const isWrong = (part: readonly ClientOperation[], rules: HistoryRules): boolean => checkPart(part, rules).type === 'not linearizable';
+const isWrong = (part: readonly ClientOperation[], rules: HistoryRules): boolean =>
+  checkPart(part, rules).type === 'not linearizable';
 
 const byAnswer = (a: ClientOperation, b: ClientOperation): number => a.returnedAt - b.returnedAt;
 
@@ -52,7 +56,10 @@ function countToFault(sorted: readonly ClientOperation[], rules: HistoryRules): 
 }
 
 /** Takes away what came last, as long as the rest cannot be ordered. */
-function shortestBeginning(part: readonly ClientOperation[], rules: HistoryRules): readonly ClientOperation[] {
+function shortestBeginning(
+  part: readonly ClientOperation[],
+  rules: HistoryRules,
+): readonly ClientOperation[] {
   const sorted = part.toSorted(byAnswer);
   let left = beginningOf(sorted, countToFault(sorted, rules));
   // Reads count nothing.
@@ -64,10 +71,17 @@ function shortestBeginning(part: readonly ClientOperation[], rules: HistoryRules
 }
 
 /** The first operations that were answered; those that had begun by then may have been done. */
-function beginningOf(sorted: readonly ClientOperation[], count: number): readonly ClientOperation[] {
+function beginningOf(
+  sorted: readonly ClientOperation[],
+  count: number,
+): readonly ClientOperation[] {
   const until = sorted[count - 1]?.returnedAt ?? Infinity;
   return sorted.flatMap((one, at) =>
-    at < count ? [one] : one.invokedAt < until ? [{ ...one, returnedAt: Infinity, revision: undefined }] : [],
+    at < count
+      ? [one]
+      : one.invokedAt < until
+        ? [{ ...one, returnedAt: Infinity, revision: undefined }]
+        : [],
   );
 }
 
@@ -75,16 +89,25 @@ function beginningOf(sorted: readonly ClientOperation[], count: number): readonl
  * To take out a write can make an answer wrong that was right. So the first answer that no order explains is kept, and
  * all before it stay in order, as long as anything can go that way.
  */
-function shrinkToFirstFault(part: readonly ClientOperation[], rules: HistoryRules): readonly ClientOperation[] {
+function shrinkToFirstFault(
+  part: readonly ClientOperation[],
+  rules: HistoryRules,
+): readonly ClientOperation[] {
   const sorted = part.toSorted(byAnswer);
   const fault = sorted[countToFault(sorted, rules) - 1];
   const isSameFault = (rest: readonly ClientOperation[]): boolean => {
     const answers = rest.toSorted(byAnswer);
     const at = answers.findIndex((one) => one === fault);
-    return at >= 0 && !isWrong(beginningOf(answers, at), rules) && isWrong(beginningOf(answers, at + 1), rules);
+    return (
+      at >= 0 &&
+      !isWrong(beginningOf(answers, at), rules) &&
+      isWrong(beginningOf(answers, at + 1), rules)
+    );
   };
   const begun = part.filter(({ invokedAt }) => invokedAt <= (fault?.returnedAt ?? Infinity));
-  return shrink(shrink(isWrong(begun, rules) ? begun : part, rules, isSameFault), rules, (rest) => isWrong(rest, rules));
+  return shrink(shrink(isWrong(begun, rules) ? begun : part, rules, isSameFault), rules, (rest) =>
+    isWrong(rest, rules),
+  );
 }
 
 function shrink(
@@ -119,34 +142,71 @@ function explainable(
 }
 
 /** Whether others wrote what an operation saw. @param isInTime before it was answered */
-function isExplained(one: ClientOperation, operations: readonly ClientOperation[], initial: readonly Value[], isInTime: boolean): boolean {
-  const others = isInTime ? operations.filter(({ invokedAt }) => invokedAt < one.returnedAt) : operations;
+function isExplained(
+  one: ClientOperation,
+  operations: readonly ClientOperation[],
+  initial: readonly Value[],
+  isInTime: boolean,
+): boolean {
+  const others = isInTime
+    ? operations.filter(({ invokedAt }) => invokedAt < one.returnedAt)
+    : operations;
   return one.steps.every((step) => isStepExplained(step, one, others, initial));
 }
 
-function isStepExplained(step: Step, owner: ClientOperation, operations: readonly ClientOperation[], initial: readonly Value[]): boolean {
+function isStepExplained(
+  step: Step,
+  owner: ClientOperation,
+  operations: readonly ClientOperation[],
+  initial: readonly Value[],
+): boolean {
   if (step.type === 'release')
-    return operations.some(({ process, steps }) => process === owner.process && steps.some(({ type }) => type === 'acquire'));
-  const seen = step.type === 'read' && step.isKnown ? step.value : step.type === 'cas' && step.done ? step.expected : undefined;
+    return operations.some(
+      ({ process, steps }) =>
+        process === owner.process && steps.some(({ type }) => type === 'acquire'),
+    );
+  const seen =
+    step.type === 'read' && step.isKnown
+      ? step.value
+      : step.type === 'cas' && step.done
+        ? step.expected
+        : undefined;
   if (seen === undefined || initial.includes(seen) || initial.includes(ANYTHING)) return true;
-  const others = operations.filter((one) => one !== owner).flatMap((one) => one.steps.filter(({ key }) => key === step.key));
-  if (others.some((one) => (one.type === 'write' || (one.type === 'cas' && one.done)) && one.value === seen)) return true;
+  const others = operations
+    .filter((one) => one !== owner)
+    .flatMap((one) => one.steps.filter(({ key }) => key === step.key));
+  if (
+    others.some(
+      (one) => (one.type === 'write' || (one.type === 'cas' && one.done)) && one.value === seen,
+    )
+  )
+    return true;
   // What was appended may follow what was written or was there.
-  const bases = [...initial, ...others.flatMap((one) => (one.type === 'write' || one.type === 'cas' ? [one.value] : []))];
+  const bases = [
+    ...initial,
+    ...others.flatMap((one) => (one.type === 'write' || one.type === 'cas' ? [one.value] : [])),
+  ];
   return [undefined, ...bases].some((base) => isMadeOf(seen, base, others));
 }
 
-const contentOf = (value: string): string => (value.startsWith('"') ? value.slice(1, -1) : value.replace(/^list/, ''));
+const contentOf = (value: string): string =>
+  value.startsWith('"') ? value.slice(1, -1) : value.replace(/^list/, '');
 
 /** Whether a longer value consists of `base` and what was appended. */
 function isMadeOf(seen: string, base: Value, steps: readonly Step[]): boolean {
   const begin = contentOf(base ?? '');
-  if (!contentOf(seen).startsWith(begin) || !steps.some(({ type }) => type === 'append')) return contentOf(seen) === '';
+  if (!contentOf(seen).startsWith(begin) || !steps.some(({ type }) => type === 'append'))
+    return contentOf(seen) === '';
   let rest = contentOf(seen).slice(begin.length);
   // The longest first: 1 is the beginning of 12.
-  const appends = steps.flatMap((step) => (step.type === 'append' ? (step.value ?? []) : [])).toSorted((a, b) => b.length - a.length);
+  const appends = steps
+    .flatMap((step) => (step.type === 'append' ? (step.value ?? []) : []))
+    .toSorted((a, b) => b.length - a.length);
   for (const value of appends) {
-    rest = rest.replace(value.startsWith('"') && seen.startsWith('"') ? value.slice(1, -1) : ` ${value}`, '');
+    rest = rest.replace(
+      value.startsWith('"') && seen.startsWith('"') ? value.slice(1, -1) : ` ${value}`,
+      '',
+    );
   }
   return rest === '';
 }

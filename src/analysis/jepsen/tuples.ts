@@ -7,9 +7,18 @@
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
 import { isList, textOf, type Plain } from '#analysis/jepsen/value.ts';
 
-const REGISTER: ReadonlySet<string> = new Set(['read', 'get', 'write', 'put', 'cas', 'append', 'delete']);
+const REGISTER: ReadonlySet<string> = new Set([
+  'read',
+  'get',
+  'write',
+  'put',
+  'cas',
+  'append',
+  'delete',
+]);
 
-const isPair = (plain: Plain): plain is readonly [Plain, Plain] => isList(plain) && plain.length === 2;
+const isPair = (plain: Plain): plain is readonly [Plain, Plain] =>
+  isList(plain) && plain.length === 2;
 const isNothing = (plain: Plain): boolean => plain === null || plain === undefined;
 const isNothingTwice = (plain: Plain): boolean => isPair(plain) && plain.every(isNothing);
 
@@ -21,13 +30,16 @@ interface Shape {
 
 function shapeOf(events: readonly HistoryEvent[]): Shape {
   for (const { type, f, key, value } of events) {
-    if (type !== 'invoke' || key !== undefined || (f !== 'read' && f !== 'get') || !isPair(value)) continue;
+    if (type !== 'invoke' || key !== undefined || (f !== 'read' && f !== 'get') || !isPair(value))
+      continue;
     if (isNothingTwice(value)) return { isKeyed: false, isVersioned: true };
-    if (isNothing(value[1]) || isNothingTwice(value[1])) return { isKeyed: true, isVersioned: !isNothing(value[1]) };
+    if (isNothing(value[1]) || isNothingTwice(value[1]))
+      return { isKeyed: true, isVersioned: !isNothing(value[1]) };
   }
   // Nobody read. Of a plain register the second is a new value, not two.
   const isKeyed = events.some(
-    ({ type, f, key, value }) => type === 'invoke' && f === 'cas' && key === undefined && isPair(value) && isPair(value[1]),
+    ({ type, f, key, value }) =>
+      type === 'invoke' && f === 'cas' && key === undefined && isPair(value) && isPair(value[1]),
   );
   return { isKeyed, isVersioned: false };
 }

@@ -1,7 +1,15 @@
 /** Values of registers and keys, in one text form: equal values have equal texts, and a number is no string. */
 
 /** What a file may hold as a value, from EDN or JSON. */
-export type Plain = null | undefined | boolean | number | bigint | string | readonly Plain[] | { readonly [name: string]: Plain };
+export type Plain =
+  | null
+  | undefined
+  | boolean
+  | number
+  | bigint
+  | string
+  | readonly Plain[]
+  | { readonly [name: string]: Plain };
 
 /** A value as text; undefined: there is none. */
 export type Value = string | undefined;
@@ -19,11 +27,15 @@ function canonicalJson(plain: Plain): string {
 
 /** Checks the nesting depth, which the recursive functions here rely on. */
 export const isDeeperThan = (plain: Plain, depth: number): boolean =>
-  typeof plain === 'object' && plain !== null && (depth === 0 || Object.values(plain).some((inner) => isDeeperThan(inner, depth - 1)));
+  typeof plain === 'object' &&
+  plain !== null &&
+  (depth === 0 || Object.values(plain).some((inner) => isDeeperThan(inner, depth - 1)));
 
 export function valueOf(plain: Plain): Value {
   if (plain === null || plain === undefined) return undefined;
-  return isList(plain) ? `${LIST}${plain.map((one) => ` ${valueOf(one) ?? 'nil'}`).join('')}` : canonicalJson(plain);
+  return isList(plain)
+    ? `${LIST}${plain.map((one) => ` ${valueOf(one) ?? 'nil'}`).join('')}`
+    : canonicalJson(plain);
 }
 
 /** A value that nobody knows, until it is seen. No other value is written so. */
@@ -33,14 +45,20 @@ export const isList = (plain: Plain): plain is readonly Plain[] => Array.isArray
 
 /** A name, a number or a time as it is written; undefined: there is none. */
 export const textOf = (plain: Plain): string | undefined =>
-  plain === null || plain === undefined ? undefined : typeof plain === 'object' ? canonicalJson(plain) : String(plain);
+  plain === null || plain === undefined
+    ? undefined
+    : typeof plain === 'object'
+      ? canonicalJson(plain)
+      : String(plain);
 
 /** A number with so many digits may be rounded to another one when it is read. */
 const LONG_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"?|(?<![\w.+-])-?\d{16,}(?![\w.])/g;
 
 /** Writes long numbers so that they are read digit by digit. */
 export const withLongNumbers = (text: string, write: (digits: string) => string): string =>
-  /\d{16}/.test(text) ? text.replace(LONG_NUMBER, (found) => (found.startsWith('"') ? found : write(found))) : text;
+  /\d{16}/.test(text)
+    ? text.replace(LONG_NUMBER, (found) => (found.startsWith('"') ? found : write(found)))
+    : text;
 
 /** As a person reads it. */
 export const valueText = (value: Value): string => value ?? 'nothing';

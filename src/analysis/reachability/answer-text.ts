@@ -1,11 +1,24 @@
 /** Answers as text, for terminals and commands. */
 
-import { lastTermOf, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
+import {
+  lastTermOf,
+  type StateSketch,
+  type DrawnMember,
+} from '#analysis/reachability/state-sketch.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 
 /** A member's line, as it is read. */
-export function memberLine({ name, leads, term: own, isDead, log, committed }: DrawnMember): string {
-  const entries = log?.map((term, i) => `${term === 0 ? '_' : term}${i + 1 === committed ? '*' : ''}`) ?? ['?'];
+export function memberLine({
+  name,
+  leads,
+  term: own,
+  isDead,
+  log,
+  committed,
+}: DrawnMember): string {
+  const entries = log?.map(
+    (term, i) => `${term === 0 ? '_' : term}${i + 1 === committed ? '*' : ''}`,
+  ) ?? ['?'];
   const said = `${leads === undefined ? '' : ` leader ${leads}`}${own === undefined ? '' : ` term ${own}`}${isDead ? ' dead' : ''}`;
   return `${name}${said}:${entries.map((entry) => ` ${entry}`).join('')}`;
 }
@@ -25,7 +38,8 @@ export function breachText(drawing: StateSketch, breach: Breach): string {
   const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
   const name = nameOf(breach);
   const before = (place: Place | undefined): string =>
-    drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') || 'nothing';
+    drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') ||
+    'nothing';
   switch (rule) {
     case 'no-holes':
       return `Entry ${entry} of ${name} is missing, and others follow it: a member accepts an entry only after the one before it.`;
@@ -39,7 +53,8 @@ export function breachText(drawing: StateSketch, breach: Breach): string {
     case 'one-leader':
       return `${name} and ${nameOf(other)} both lead term ${term}: a member votes once per term, so only one can get a majority.`;
     case 'own-term':
-      if (entry === 0) return `${name} leads term ${drawing[breach.member]?.leads}, so that is its own term, not ${term}.`;
+      if (entry === 0)
+        return `${name} leads term ${drawing[breach.member]?.leads}, so that is its own term, not ${term}.`;
       return drawing[breach.member]?.leads === undefined
         ? `Entry ${entry} of ${name} is from term ${term}: a member that has it has reached that term, and its own term never decreases.`
         : `Entry ${entry} of ${name} is from term ${term}: a member that has it has reached that term, and no longer leads an earlier one.`;

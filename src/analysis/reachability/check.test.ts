@@ -32,7 +32,10 @@ describe('the smallest part', () => {
 
   it('leaves out what does not matter', () => {
     expect(partOf('a: 1 1 3 2 2\nb: 1 1\nc leader 4: 1 1')).toEqual(['a: 1 1 3 2']);
-    expect(partOf('a leader 7: 1 1 3 3 3 5\nb: 1 1 2 2 3\nc: 1')).toEqual(['a: 1 1 3', 'b: 1 1 2 2 3']);
+    expect(partOf('a leader 7: 1 1 3 3 3 5\nb: 1 1 2 2 3\nc: 1')).toEqual([
+      'a: 1 1 3',
+      'b: 1 1 2 2 3',
+    ]);
   });
 
   it('is possible without any member or last entry', () => {
@@ -43,10 +46,17 @@ describe('the smallest part', () => {
       if (answer.type !== 'impossible') throw new Error(text);
       for (const [place, member] of answer.part.entries()) {
         if (member.log === undefined) continue;
-        const shorter = { ...member, log: member.log.slice(0, -1), committed: Math.min(member.committed, member.log.length - 1) };
+        const shorter = {
+          ...member,
+          log: member.log.slice(0, -1),
+          committed: Math.min(member.committed, member.log.length - 1),
+        };
         const without = unknownMember(member.name);
         for (const less of member.log.length === 0 ? [without] : [shorter, without])
-          expect(checkReachability(answer.part.with(place, less)).type, `${text}\n${memberLine(less)}`).not.toBe('impossible');
+          expect(
+            checkReachability(answer.part.with(place, less)).type,
+            `${text}\n${memberLine(less)}`,
+          ).not.toBe('impossible');
       }
     }
   });
@@ -54,7 +64,9 @@ describe('the smallest part', () => {
 
 describe('reading a drawing', () => {
   it('takes comments, blank lines, holes and marks', () => {
-    expect(readDrawing('# a cluster\n\na leader 3: 1 1* 3 # leads\nb: 1 _ 3 *\nc:\nd: ?\n')).toEqual({
+    expect(
+      readDrawing('# a cluster\n\na leader 3: 1 1* 3 # leads\nb: 1 _ 3 *\nc:\nd: ?\n'),
+    ).toEqual({
       type: 'ok',
       drawing: [
         { ...unknownMember('a'), leads: 3, log: [1, 1, 3], committed: 2 },
@@ -92,7 +104,11 @@ describe('reading a drawing', () => {
     ['a leader term 0: 1', 1, 'leader needs its term'],
     ['a: 1\na term 3 term 4: 1', 2, 'term is said twice'],
     ['a dead alive: 1', 1, 'dead or alive, not both'],
-    ['a sleeping: 1', 1, 'sleeping is not known: after a name stand leader TERM, term TERM and dead'],
+    [
+      'a sleeping: 1',
+      1,
+      'sleeping is not known: after a name stand leader TERM, term TERM and dead',
+    ],
     ['a: 1 0', 1, '0 is no term'],
     ['a: 1 21', 1, '21 is no term'],
     ['a: 1 x', 1, 'x is no term'],

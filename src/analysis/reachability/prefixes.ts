@@ -72,29 +72,49 @@ export function prefixesOf(drawing: StateSketch): Prefixes {
     // Entries are committed with one of the leader's own term.
     if (committed > 0) add(log.slice(0, Math.max(committed, log.indexOf(term) + 1)));
   }
-  const top = Math.max(0, ...terms, ...drawing.map(({ leads = 0, term = 0 }) => Math.max(leads, term)));
+  const top = Math.max(
+    0,
+    ...terms,
+    ...drawing.map(({ leads = 0, term = 0 }) => Math.max(leads, term)),
+  );
   if (committed > 0 && drawing.some(({ log }) => log === undefined)) {
     // Members of which nothing is known may have committed it with an entry of a term that is not drawn.
     const longer = [...logs.values()].filter(({ length }) => length >= committed);
-    for (const log of longer) for (let term = lastTerm(log) + 1; term <= top + 1; term++) if (!terms.has(term)) add([...log, term]);
+    for (const log of longer)
+      for (let term = lastTerm(log) + 1; term <= top + 1; term++)
+        if (!terms.has(term)) add([...log, term]);
   }
   const all = [...logs.values()];
   const numbers = new Map([...logs.keys()].map((key, number) => [key, number]));
-  const indexOf = (log: Log): number => assertDefined(numbers.get(log.join(' ')), () => `log ${log.join(' ')}`);
+  const indexOf = (log: Log): number =>
+    assertDefined(numbers.get(log.join(' ')), () => `log ${log.join(' ')}`);
   const led = new Map<number, LedTerm>();
-  for (const { term, log } of ends) led.set(term, { base: indexOf(log.slice(0, log.indexOf(term))), log: indexOf(log), leader: undefined });
+  for (const { term, log } of ends)
+    led.set(term, {
+      base: indexOf(log.slice(0, log.indexOf(term))),
+      log: indexOf(log),
+      leader: undefined,
+    });
   drawing.forEach(({ leads, log }, leader) => {
     if (leads !== undefined && log !== undefined)
       led.set(leads, { ...(led.get(leads) ?? { base: indexOf(log), log: indexOf(log) }), leader });
   });
-  const maskOf = (holds: (log: Log) => boolean): bigint => all.reduce((mask, log, number) => (holds(log) ? mask | bit(number) : mask), 0n);
+  const maskOf = (holds: (log: Log) => boolean): bigint =>
+    all.reduce((mask, log, number) => (holds(log) ? mask | bit(number) : mask), 0n);
   const shared = all.map((a) => all.map((b) => sharedBy(a, b)));
-  const before = Array.from({ length: top + 3 }, (_, term) => maskOf((log) => lastTerm(log) < term));
+  const before = Array.from({ length: top + 3 }, (_, term) =>
+    maskOf((log) => lastTerm(log) < term),
+  );
   return {
     logs: all,
     led,
     top,
-    behind: all.map((b) => maskOf((log) => lastTerm(log) < lastTerm(b) || (lastTerm(log) === lastTerm(b) && log.length <= b.length))),
+    behind: all.map((b) =>
+      maskOf(
+        (log) =>
+          lastTerm(log) < lastTerm(b) || (lastTerm(log) === lastTerm(b) && log.length <= b.length),
+      ),
+    ),
     within: all.map((b) => maskOf((log) => sharedBy(log, b) === log.length)),
     beyond: all.map((b) => maskOf((log) => sharedBy(log, b) === b.length)),
     shared,

@@ -8,7 +8,11 @@ import { logIndex } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { unknownMember, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
+import {
+  unknownMember,
+  type StateSketch,
+  type DrawnMember,
+} from '#analysis/reachability/state-sketch.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
 
@@ -44,7 +48,10 @@ function act(network: Network, members: number, prng: Prng): void {
 function drawingOf(network: Network): StateSketch {
   return [...network.peers.values()].map(({ id: name, node, isDown }): DrawnMember => {
     const { core } = node.state();
-    const log = Array.from({ length: core.log.lastIndex() - 1 }, (_, i) => core.log.termOrZero(logIndex(core.log.firstIndex() + i)) - 1);
+    const log = Array.from(
+      { length: core.log.lastIndex() - 1 },
+      (_, i) => core.log.termOrZero(logIndex(core.log.firstIndex() + i)) - 1,
+    );
     return {
       name: `m${name}`,
       leads: core.role.type === 'leader' && !isDown ? core.term - 1 : undefined,
@@ -57,7 +64,10 @@ function drawingOf(network: Network): StateSketch {
 }
 
 const isDrawable = (drawing: StateSketch): boolean =>
-  drawing.every(({ log = [], leads = 0 }) => log.length <= ENTRIES && leads <= TERMS && (log.at(-1) ?? 0) <= TERMS);
+  drawing.every(
+    ({ log = [], leads = 0 }) =>
+      log.length <= ENTRIES && leads <= TERMS && (log.at(-1) ?? 0) <= TERMS,
+  );
 
 /** States that random runs come to, each once. */
 function statesOfRuns(members: number): readonly StateSketch[] {
@@ -83,18 +93,24 @@ function statesOfRuns(members: number): readonly StateSketch[] {
 const RUNS = new Map([3, 5, 7].map((members) => [members, statesOfRuns(members)]));
 
 describe('states of random runs', () => {
-  it.each([3, 5, 7])('of %i members are possible, with the terms of all and who is dead', (members) => {
-    const drawings = RUNS.get(members) ?? [];
-    expect(drawings.filter((drawing) => drawing.some(({ isDead }) => isDead)).length).toBeGreaterThan(20);
-    const verdicts = { possible: 0, 'not-found': 0 };
-    for (const drawing of drawings) {
-      const answer = checkReachability(drawing);
-      if (answer.type === 'impossible') throw new Error(`${answer.breach.rule}\n${drawing.map(memberLine).join('\n')}`);
-      verdicts[answer.type]++;
-    }
-    expect(drawings.length).toBeGreaterThan(60);
-    expect(verdicts['not-found'], 'given up').toBe(0);
-  });
+  it.each([3, 5, 7])(
+    'of %i members are possible, with the terms of all and who is dead',
+    (members) => {
+      const drawings = RUNS.get(members) ?? [];
+      expect(
+        drawings.filter((drawing) => drawing.some(({ isDead }) => isDead)).length,
+      ).toBeGreaterThan(20);
+      const verdicts = { possible: 0, 'not-found': 0 };
+      for (const drawing of drawings) {
+        const answer = checkReachability(drawing);
+        if (answer.type === 'impossible')
+          throw new Error(`${answer.breach.rule}\n${drawing.map(memberLine).join('\n')}`);
+        verdicts[answer.type]++;
+      }
+      expect(drawings.length).toBeGreaterThan(60);
+      expect(verdicts['not-found'], 'given up').toBe(0);
+    },
+  );
 });
 
 /**
@@ -115,36 +131,55 @@ const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | un
     ),
   'one-past': (drawing) => {
     const place = drawing.findIndex(
-      ({ log }, i) => new Set(log).size > 1 && drawing.some((other, j) => i !== j && other.log?.includes(log?.at(-1) ?? 0)),
+      ({ log }, i) =>
+        new Set(log).size > 1 &&
+        drawing.some((other, j) => i !== j && other.log?.includes(log?.at(-1) ?? 0)),
     );
     const member = drawing[place];
     return member?.log === undefined
       ? undefined
-      : drawing.with(place, { ...member, leads: undefined, committed: 0, log: [member.log[0] ?? 0, ...member.log] });
+      : drawing.with(place, {
+          ...member,
+          leads: undefined,
+          committed: 0,
+          log: [member.log[0] ?? 0, ...member.log],
+        });
   },
   'one-leader': (drawing) => {
     const leader = drawing.findIndex(({ leads }) => leads !== undefined);
     const other = leader === 0 ? 1 : 0;
     const [one, two] = [drawing[leader], drawing[other]];
-    return one === undefined || two === undefined ? undefined : drawing.with(other, { ...two, leads: one.leads });
+    return one === undefined || two === undefined
+      ? undefined
+      : drawing.with(other, { ...two, leads: one.leads });
   },
   'own-term': (drawing) => {
-    const place = drawing.findIndex(({ log, leads }) => leads === undefined && (log?.at(-1) ?? 0) > 1);
+    const place = drawing.findIndex(
+      ({ log, leads }) => leads === undefined && (log?.at(-1) ?? 0) > 1,
+    );
     const member = drawing[place];
     const unled = Array.from({ length: TERMS }, (_, i) => i + 1).find(
       (term) => term < (member?.log?.at(-1) ?? 0) && drawing.every(({ leads }) => leads !== term),
     );
-    return member === undefined || unled === undefined ? undefined : drawing.with(place, { ...member, leads: unled });
+    return member === undefined || unled === undefined
+      ? undefined
+      : drawing.with(place, { ...member, leads: unled });
   },
   'own-term, of a member that does not lead': (drawing) => {
-    const place = drawing.findIndex(({ log, leads }) => leads === undefined && (log?.at(-1) ?? 0) > 0);
+    const place = drawing.findIndex(
+      ({ log, leads }) => leads === undefined && (log?.at(-1) ?? 0) > 0,
+    );
     const member = drawing[place];
-    return member === undefined ? undefined : drawing.with(place, { ...member, term: (member.log?.at(-1) ?? 0) - 1 });
+    return member === undefined
+      ? undefined
+      : drawing.with(place, { ...member, term: (member.log?.at(-1) ?? 0) - 1 });
   },
   'own-term, of a leader': (drawing) => {
     const place = drawing.findIndex(({ leads }) => leads !== undefined);
     const member = drawing[place];
-    return member === undefined ? undefined : drawing.with(place, { ...member, term: (member.leads ?? 0) + 1 });
+    return member === undefined
+      ? undefined
+      : drawing.with(place, { ...member, term: (member.leads ?? 0) + 1 });
   },
   'leader-runs': (drawing) => {
     const place = drawing.findIndex(({ leads }) => leads !== undefined);
@@ -156,7 +191,11 @@ const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | un
     const last = Math.max(...drawing.map(({ log }) => log?.at(-1) ?? 0));
     const place = drawing.findIndex(({ log }) => log?.at(-1) === last);
     const others = drawing.filter((_, i) => i !== place);
-    if (last < 2 || others.some(({ log, leads }) => leads !== undefined || (log?.at(-1) ?? 0) >= last)) return undefined;
+    if (
+      last < 2 ||
+      others.some(({ log, leads }) => leads !== undefined || (log?.at(-1) ?? 0) >= last)
+    )
+      return undefined;
     return drawing.map((member, i) => (i === place ? member : { ...member, term: last - 1 }));
   },
 };
@@ -169,7 +208,9 @@ function changed(
 ): StateSketch | undefined {
   const place = drawing.findIndex(holds);
   const member = drawing[place];
-  return member?.log === undefined ? undefined : drawing.with(place, { ...member, log: change(member.log) });
+  return member?.log === undefined
+    ? undefined
+    : drawing.with(place, { ...member, log: change(member.log) });
 }
 
 describe('a state with one rule broken is refused for that rule', () => {
@@ -180,14 +221,24 @@ describe('a state with one rule broken is refused for that rule', () => {
       const wrong = breakIt(drawing);
       if (wrong === undefined) continue;
       const answer = checkReachability(wrong);
-      expect(answer.type === 'impossible' ? answer.breach.rule : answer.type, wrong.map(memberLine).join('\n')).toBe(rule);
+      expect(
+        answer.type === 'impossible' ? answer.breach.rule : answer.type,
+        wrong.map(memberLine).join('\n'),
+      ).toBe(rule);
       if (++broken === 40) break;
     }
     expect(broken).toBeGreaterThan(10);
   });
 
   it('committed-stays', () => {
-    const drawing: StateSketch = [[1, 2], [1, 3], [1]].map((log, i) => ({ ...unknownMember(`m${i}`), log, committed: i < 2 ? 2 : 0 }));
-    expect(checkReachability(drawing)).toMatchObject({ type: 'impossible', breach: { rule: 'committed-stays' } });
+    const drawing: StateSketch = [[1, 2], [1, 3], [1]].map((log, i) => ({
+      ...unknownMember(`m${i}`),
+      log,
+      committed: i < 2 ? 2 : 0,
+    }));
+    expect(checkReachability(drawing)).toMatchObject({
+      type: 'impossible',
+      breach: { rule: 'committed-stays' },
+    });
   });
 });

@@ -3,7 +3,14 @@
  * after an entry that is committed, `?` for a log that may be any.
  */
 
-import { ENTRIES_MAX, HOLE, MEMBERS_MAX, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
+import {
+  ENTRIES_MAX,
+  HOLE,
+  MEMBERS_MAX,
+  TERM_MAX,
+  type StateSketch,
+  type DrawnMember,
+} from '#analysis/reachability/state-sketch.ts';
 
 export type ReadDrawing =
   | { readonly type: 'ok'; readonly drawing: StateSketch }
@@ -32,7 +39,9 @@ export function readDrawing(text: string): ReadDrawing {
     if (problem !== undefined) return { type: 'error', line: i + 1, message: problem };
     if (typeof member !== 'string') drawing.push(member);
   }
-  return drawing.length === 0 ? { type: 'error', line: lines.length, message: 'no member is described' } : { type: 'ok', drawing };
+  return drawing.length === 0
+    ? { type: 'error', line: lines.length, message: 'no member is described' }
+    : { type: 'ok', drawing };
 }
 
 /** What stands after a name. */
@@ -55,9 +64,13 @@ function readSaid(text: string): Said | string {
   const said = new Map<string, number | undefined>();
   for (let i = 0; i < words.length; i++) {
     const word = wordOf(words[i]);
-    if (word === undefined) return `${words[i]} is not known: after a name stand leader TERM, term TERM and dead`;
+    if (word === undefined)
+      return `${words[i]} is not known: after a name stand leader TERM, term TERM and dead`;
     if (said.has(word)) return `${words[i]} is said twice`;
-    const hasTerm = (word === 'leader' || word === 'term') && i + 1 < words.length && wordOf(words[i + 1]) === undefined;
+    const hasTerm =
+      (word === 'leader' || word === 'term') &&
+      i + 1 < words.length &&
+      wordOf(words[i + 1]) === undefined;
     const term = hasTerm ? termOf(words[++i] ?? '', word === 'term' ? 0 : 1) : undefined;
     if (term === undefined && (hasTerm || word === 'term')) return needsTerm(word);
     said.set(word, term);
@@ -70,12 +83,14 @@ function readSaid(text: string): Said | string {
   return { leads, term: term === leads ? undefined : term, isDead: said.has('dead') };
 }
 
-const needsTerm = (word: string): string => `${word} needs its term, a number from ${word === 'term' ? 0 : 1} to ${TERM_MAX}`;
+const needsTerm = (word: string): string =>
+  `${word} needs its term, a number from ${word === 'term' ? 0 : 1} to ${TERM_MAX}`;
 
 /** A member, or what is wrong with its line. */
 function readMember(line: string): DrawnMember | string {
   const [, name = '', words = '', entries = ''] = LINE.exec(line) ?? [];
-  if (name === '') return `not NAME: TERMS or NAME leader TERM: TERMS, such as etcd-1 leader 3: 1 1 3`;
+  if (name === '')
+    return `not NAME: TERMS or NAME leader TERM: TERMS, such as etcd-1 leader 3: 1 1 3`;
   if (name.length > NAME_MAX) return `a name has at most ${NAME_MAX} characters`;
   const said = readSaid(words);
   if (typeof said === 'string') return said;
@@ -98,7 +113,8 @@ function readLog(entries: string): Pick<DrawnMember, 'log' | 'committed'> | stri
     const isCommitted = word.endsWith('*');
     const text = isCommitted ? word.slice(0, -1) : word;
     const entry = text === '_' ? HOLE : termOf(text);
-    if (entry === undefined) return `${word} is no term: a number from 1 to ${TERM_MAX}, _ for a hole, * after what is committed`;
+    if (entry === undefined)
+      return `${word} is no term: a number from 1 to ${TERM_MAX}, _ for a hole, * after what is committed`;
     if (entry === HOLE && isCommitted) return 'a hole cannot be committed';
     log.push(entry);
     if (isCommitted) committed = log.length;

@@ -49,18 +49,28 @@ export function breachOfRules(drawing: StateSketch): Found {
 function withinLogs(drawing: StateSketch): Found {
   for (const [member, { log = [] }] of drawing.entries()) {
     const hole = log.indexOf(HOLE);
-    if (hole !== NO_ENTRY) return { rule: 'no-holes', member, entry: hole + 1, other: undefined, term: 0 };
+    if (hole !== NO_ENTRY)
+      return { rule: 'no-holes', member, entry: hole + 1, other: undefined, term: 0 };
   }
   for (const [member, { log = [] }] of drawing.entries()) {
     const fall = log.findIndex((term, i) => term < (log[i - 1] ?? 0));
     if (fall !== NO_ENTRY)
-      return { rule: 'terms-never-fall', member, entry: fall + 1, other: { member, entry: fall }, term: log[fall] ?? 0 };
+      return {
+        rule: 'terms-never-fall',
+        member,
+        entry: fall + 1,
+        other: { member, entry: fall },
+        term: log[fall] ?? 0,
+      };
   }
   return undefined;
 }
 
 /** Asks about each two members. */
-function betweenMembers(drawing: StateSketch, ask: (drawing: StateSketch, a: number, b: number) => Found): Found {
+function betweenMembers(
+  drawing: StateSketch,
+  ask: (drawing: StateSketch, a: number, b: number) => Found,
+): Found {
   for (let b = 1; b < drawing.length; b++)
     for (let a = 0; a < b; a++) {
       const found = ask(drawing, a, b);
@@ -76,8 +86,18 @@ function onePast(drawing: StateSketch, a: number, b: number): Found {
   const [one = [], two = []] = [drawing[a]?.log, drawing[b]?.log];
   for (const term of new Set(one)) {
     const [first, second] = [one.indexOf(term), two.indexOf(term)];
-    if (second === NO_ENTRY || (first === second && one.slice(0, first).every((before, i) => before === two[i]))) continue;
-    return { rule: 'one-past', member: b, entry: second + 1, other: { member: a, entry: first + 1 }, term };
+    if (
+      second === NO_ENTRY ||
+      (first === second && one.slice(0, first).every((before, i) => before === two[i]))
+    )
+      continue;
+    return {
+      rule: 'one-past',
+      member: b,
+      entry: second + 1,
+      other: { member: a, entry: first + 1 },
+      term,
+    };
   }
   return undefined;
 }
@@ -94,9 +114,18 @@ function ofMembers(drawing: StateSketch): Found {
     const last = leads ?? own;
     if (last === undefined) continue;
     const later = log.findIndex((term) => term > last);
-    if (later !== NO_ENTRY) return { rule: 'own-term', member, entry: later + 1, other: { member, entry: 0 }, term: log[later] ?? 0 };
-    if (own !== undefined && own !== last) return { rule: 'own-term', member, entry: 0, other: undefined, term: own };
-    if (isDead && leads !== undefined) return { rule: 'leader-runs', member, entry: 0, other: undefined, term: leads };
+    if (later !== NO_ENTRY)
+      return {
+        rule: 'own-term',
+        member,
+        entry: later + 1,
+        other: { member, entry: 0 },
+        term: log[later] ?? 0,
+      };
+    if (own !== undefined && own !== last)
+      return { rule: 'own-term', member, entry: 0, other: undefined, term: own };
+    if (isDead && leads !== undefined)
+      return { rule: 'leader-runs', member, entry: 0, other: undefined, term: leads };
   }
   return undefined;
 }
@@ -107,7 +136,13 @@ function ofLeaders(drawing: StateSketch): Found {
     for (const [member, { log: theirs = [] }] of drawing.entries()) {
       const missing = theirs.findIndex((term, i) => term === leads && i >= log.length);
       if (missing !== NO_ENTRY)
-        return { rule: 'leader-has-its-term', member, entry: missing + 1, other: { member: leader, entry: 0 }, term: leads };
+        return {
+          rule: 'leader-has-its-term',
+          member,
+          entry: missing + 1,
+          other: { member: leader, entry: 0 },
+          term: leads,
+        };
     }
   }
   return undefined;
@@ -119,6 +154,12 @@ function oneCommitted(drawing: StateSketch, a: number, b: number): Found {
   const both = Math.min(one?.committed ?? 0, two?.committed ?? 0);
   for (let i = 0; i < both; i++)
     if (one?.log?.[i] !== two?.log?.[i])
-      return { rule: 'committed-stays', member: b, entry: i + 1, other: { member: a, entry: i + 1 }, term: two?.log?.[i] ?? 0 };
+      return {
+        rule: 'committed-stays',
+        member: b,
+        entry: i + 1,
+        other: { member: a, entry: i + 1 },
+        term: two?.log?.[i] ?? 0,
+      };
   return undefined;
 }

@@ -29,7 +29,11 @@ export interface LedRun {
 }
 
 /** The terms that were led, from the first to the last. */
-export function runOf(elections: readonly Election[], prefixes: Prefixes, members: number): readonly LedRun[] {
+export function runOf(
+  elections: readonly Election[],
+  prefixes: Prefixes,
+  members: number,
+): readonly LedRun[] {
   const { logs } = prefixes;
   const lengthOf = (log: number): number => assertDefined(logs[log], 'log').length;
   const has = Array.from({ length: members }, () => 0);
@@ -46,13 +50,25 @@ export function runOf(elections: readonly Election[], prefixes: Prefixes, member
     const reaches: Reach[] = [];
     if (committed !== undefined) {
       const length = lengthOf(committed);
-      reaches.push({ length, members: holders.filter((holder) => holder !== leader), commits: true });
+      reaches.push({
+        length,
+        members: holders.filter((holder) => holder !== leader),
+        commits: true,
+      });
       const others = (reached.get(length) ?? []).filter((member) => !holders.includes(member));
       reached.set(length, others);
     }
-    for (const [length, list] of reached) if (list.length > 0) reaches.push({ length, members: list, commits: false });
+    for (const [length, list] of reached)
+      if (list.length > 0) reaches.push({ length, members: list, commits: false });
     reaches.sort((a, b) => a.length - b.length);
-    return { term, leader, voters, before: lengthOf(base), log: assertDefined(logs[log], 'log'), reaches };
+    return {
+      term,
+      leader,
+      voters,
+      before: lengthOf(base),
+      log: assertDefined(logs[log], 'log'),
+      reaches,
+    };
   });
 }
 
@@ -60,16 +76,24 @@ export function runOf(elections: readonly Election[], prefixes: Prefixes, member
  * Members whose own terms are above those that they had a part in: they come there by asking for votes that nobody
  * gives.
  */
-export function comeAlone(drawing: StateSketch, run: readonly LedRun[]): readonly { readonly member: number; readonly term: number }[] {
+export function comeAlone(
+  drawing: StateSketch,
+  run: readonly LedRun[],
+): readonly { readonly member: number; readonly term: number }[] {
   return drawing.flatMap(({ term }, member) => {
     const hasPart = ({ leader, voters, reaches }: LedRun): boolean =>
-      leader === member || voters.includes(member) || reaches.some(({ members }) => members.includes(member));
-    return term !== undefined && term > (run.findLast(hasPart)?.term ?? 0) ? [{ member, term }] : [];
+      leader === member ||
+      voters.includes(member) ||
+      reaches.some(({ members }) => members.includes(member));
+    return term !== undefined && term > (run.findLast(hasPart)?.term ?? 0)
+      ? [{ member, term }]
+      : [];
   });
 }
 
 function longestIn(set: bigint, logs: Prefixes['logs']): number {
   let [longest, length] = [0, -1];
-  for (const [log, { length: one }] of logs.entries()) if ((set & bit(log)) !== 0n && one > length) [longest, length] = [log, one];
+  for (const [log, { length: one }] of logs.entries())
+    if ((set & bit(log)) !== 0n && one > length) [longest, length] = [log, one];
   return longest;
 }

@@ -39,7 +39,9 @@ class Writer {
     this.#offset = 2 * drawing.length + (emptyEntry ? 2 : 0);
     this.#alone = new Set(
       run.flatMap(({ log, before, reaches }) =>
-        reaches.filter(({ length }) => length < before).map(({ length }) => `${log[length] ?? 0} ${length + 1}`),
+        reaches
+          .filter(({ length }) => length < before)
+          .map(({ length }) => `${log[length] ?? 0} ${length + 1}`),
       ),
     );
     this.#terms = drawing.map(() => TERMS_BEFORE);
@@ -58,7 +60,9 @@ class Writer {
       `# The cluster's own beginning is ${this.#offset} entries, up to term ${TERMS_BEFORE}: entry 1 of term 1 is entry ${this.#offset + 1} of term ${TERMS_BEFORE + 1} here.`,
       ...(this.#emptyEntry
         ? []
-        : ['# Leaders begin without the empty entry that those of etcd write: in what was drawn one has none of its own.']),
+        : [
+            '# Leaders begin without the empty entry that those of etcd write: in what was drawn one has none of its own.',
+          ]),
       `play new --nodes ${this.#drawing.length} --seed 1 ${flags.join(' ')}`,
       'play timeout etcd-1',
       `play until "applied = ${this.#offset} on all" --within 30s`,
@@ -76,7 +80,9 @@ class Writer {
       this.#write(leader, log, length, reach.length);
       length = Math.max(length, reach.length);
       if (reach.length === length) this.#reach(leader, reach, log);
-      else for (const member of reach.members) this.#reachSlowly(leader, member, log.slice(0, reach.length));
+      else
+        for (const member of reach.members)
+          this.#reachSlowly(leader, member, log.slice(0, reach.length));
     }
     this.#write(leader, log, length, log.length);
   }
@@ -88,14 +94,17 @@ class Writer {
   #connect(leader: number, others: readonly number[]): void {
     const former = others.filter((member) => this.#leading.delete(member));
     if (former.length > 0) this.lines.push(`play timeout ${listOf(former)} --step-down`);
-    const alone = this.#drawing.flatMap((_, member) => (member === leader || others.includes(member) ? [] : [` / ${nameOf(member)}`]));
+    const alone = this.#drawing.flatMap((_, member) =>
+      member === leader || others.includes(member) ? [] : [` / ${nameOf(member)}`],
+    );
     this.lines.push(`play partition ${listOf([leader, ...others])}${alone.join('')}`);
   }
 
   #elect(leader: number, voters: readonly number[], term: number): void {
     const name = nameOf(leader);
     if (this.#leading.delete(leader)) this.lines.push(`play timeout ${name} --step-down`);
-    for (let now = this.#terms[leader] ?? 0; now < term - 1; now++) this.lines.push(`play timeout ${name}`);
+    for (let now = this.#terms[leader] ?? 0; now < term - 1; now++)
+      this.lines.push(`play timeout ${name}`);
     this.#connect(leader, voters);
     this.lines.push(
       `play timeout ${name}`,
@@ -111,7 +120,9 @@ class Writer {
     for (let entry = from + 1; entry <= to; entry++) {
       const term = log[entry - 1] ?? 0;
       const value = this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
-      this.lines.push(`&t${term}e${entry} at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`);
+      this.lines.push(
+        `&t${term}e${entry} at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`,
+      );
     }
     this.lines.push(`play until "last = ${to + this.#offset} on ${nameOf(leader)}" --within 1s`);
   }
@@ -147,9 +158,14 @@ class Writer {
   /** Members ask for votes, in vain, until they have come to their own terms. */
   #raiseTerms(): void {
     for (const { member, term } of comeAlone(this.#drawing, this.#run)) {
-      this.lines.push('', `# ${this.#drawing[member]?.name ?? ''} comes to term ${term}: nobody hears it ask for votes.`);
-      if (this.#leading.delete(member)) this.lines.push(`play timeout ${nameOf(member)} --step-down`);
-      for (let now = this.#terms[member] ?? 0; now < term + TERMS_BEFORE; now++) this.lines.push(`play timeout ${nameOf(member)}`);
+      this.lines.push(
+        '',
+        `# ${this.#drawing[member]?.name ?? ''} comes to term ${term}: nobody hears it ask for votes.`,
+      );
+      if (this.#leading.delete(member))
+        this.lines.push(`play timeout ${nameOf(member)} --step-down`);
+      for (let now = this.#terms[member] ?? 0; now < term + TERMS_BEFORE; now++)
+        this.lines.push(`play timeout ${nameOf(member)}`);
     }
   }
 
@@ -162,11 +178,15 @@ class Writer {
       const conditions =
         log === undefined
           ? []
-          : [`last = ${log.length + this.#offset} on ${nameOf(member)}`, ...log.map((_, i) => this.#entry(member, log, i + 1))];
+          : [
+              `last = ${log.length + this.#offset} on ${nameOf(member)}`,
+              ...log.map((_, i) => this.#entry(member, log, i + 1)),
+            ];
       if (leads !== undefined) conditions.push(`role = leader on ${nameOf(member)}`);
       const own = leads ?? term;
       if (own !== undefined) conditions.push(`term = ${own + TERMS_BEFORE} on ${nameOf(member)}`);
-      if (conditions.length > 0) this.lines.push(`play until "${conditions.join(' and ')}" --within 1ms`);
+      if (conditions.length > 0)
+        this.lines.push(`play until "${conditions.join(' and ')}" --within 1ms`);
     }
     if (dead.length === 0) return;
     this.lines.push(
@@ -177,7 +197,11 @@ class Writer {
 }
 
 /** The lines of a scenario that ends in what was drawn. */
-export function scenarioOf(drawing: StateSketch, run: readonly LedRun[], emptyEntry: boolean): readonly string[] {
+export function scenarioOf(
+  drawing: StateSketch,
+  run: readonly LedRun[],
+  emptyEntry: boolean,
+): readonly string[] {
   const writer = new Writer(drawing, run, emptyEntry);
   writer.begin();
   for (const led of run) writer.term(led);

@@ -12,10 +12,13 @@ const MEMBERS = 3;
 const [TERMS, ENTRIES] = [3, 2];
 const logs: string[] = [''];
 for (const log of logs)
-  if (log.length < ENTRIES) for (let term = Math.max(1, Number(log.at(-1) ?? 0)); term <= TERMS; term++) logs.push(`${log}${term}`);
+  if (log.length < ENTRIES)
+    for (let term = Math.max(1, Number(log.at(-1) ?? 0)); term <= TERMS; term++)
+      logs.push(`${log}${term}`);
 
 /** `log`, `log/term` for a leader, `log,term` for one in that term, `?`; what is committed after a bar. */
-const nameOf = (members: readonly string[], committed = ''): string => `${members.toSorted().join(' ')}|${committed}`;
+const nameOf = (members: readonly string[], committed = ''): string =>
+  `${members.toSorted().join(' ')}|${committed}`;
 
 /**
  * All that can truly be said of a state: of one member nothing, of one that it leads, of one or two their terms, and
@@ -29,14 +32,17 @@ function claims(): ReadonlySet<string> {
       const known = committed.slice(0, length);
       said.add(nameOf(all, known));
       for (const place of all.keys()) said.add(nameOf(all.with(place, '?'), known));
-      for (const [place, { log, leads }] of members.entries()) if (leads > 0) said.add(nameOf(all.with(place, `${log}/${leads}`), known));
+      for (const [place, { log, leads }] of members.entries())
+        if (leads > 0) said.add(nameOf(all.with(place, `${log}/${leads}`), known));
       if (length > 0) continue;
       for (const [place, { log, term }] of members.entries())
         for (let own = term; own <= TERMS; own++) {
           const one = all.with(place, `${log},${own}`);
           said.add(nameOf(one));
           for (const [other, { log: second, term: least }] of members.entries())
-            if (other !== place) for (let its = least; its <= TERMS; its++) said.add(nameOf(one.with(other, `${second},${its}`)));
+            if (other !== place)
+              for (let its = least; its <= TERMS; its++)
+                said.add(nameOf(one.with(other, `${second},${its}`)));
         }
     }
   }
@@ -44,7 +50,9 @@ function claims(): ReadonlySet<string> {
 }
 
 function drawingOf(members: readonly string[], committed: string): StateSketch {
-  const marked = members.findIndex((one) => one !== '?' && one.startsWith(committed) && committed !== '');
+  const marked = members.findIndex(
+    (one) => one !== '?' && one.startsWith(committed) && committed !== '',
+  );
   return members.map((one, place) => {
     const [log = '', leads, term] = /^([^/,]*)(?:\/(\d))?(?:,(\d))?$/.exec(one)?.slice(1) ?? [];
     return {
@@ -67,11 +75,13 @@ describe('every drawing of three members with short logs', () => {
       const drawing = drawingOf(members, committed);
       const isPossible =
         breachOfRules(drawing) === undefined &&
-        findWay(drawing, prefixesOf(drawing), { emptyEntry: false, stepsMax: 10_000 }).type === 'found';
+        findWay(drawing, prefixesOf(drawing), { emptyEntry: false, stepsMax: 10_000 }).type ===
+          'found';
       if (isPossible) possible++;
       else impossible++;
       const name = nameOf(members, committed);
-      if (isPossible !== reached.has(name)) wrong.push(`${isPossible ? 'possible' : 'impossible'}: ${name}`);
+      if (isPossible !== reached.has(name))
+        wrong.push(`${isPossible ? 'possible' : 'impossible'}: ${name}`);
     };
     for (const [i, a] of logs.entries())
       for (const [j, b] of logs.slice(0, i + 1).entries())

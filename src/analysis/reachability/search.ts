@@ -84,8 +84,11 @@ class Search {
     this.#rules = rules;
     this.#lastTerms = drawing.map(lastTermOf);
     this.#others = Math.floor(drawing.length / 2);
-    const [longest] = drawing.filter(({ committed }) => committed > 0).sort((a, b) => b.committed - a.committed);
-    if (longest?.log !== undefined) this.#committed = prefixes.indexOf(longest.log.slice(0, longest.committed));
+    const [longest] = drawing
+      .filter(({ committed }) => committed > 0)
+      .sort((a, b) => b.committed - a.committed);
+    if (longest?.log !== undefined)
+      this.#committed = prefixes.indexOf(longest.log.slice(0, longest.committed));
   }
 
   run(spare: number): readonly Election[] | undefined {
@@ -95,14 +98,18 @@ class Search {
       if (log !== undefined) return bit(this.#prefixes.indexOf(log));
       return term === undefined ? all : this.#prefixes.before(term + 1);
     });
-    return this.#back(this.#prefixes.top + 1, sets, this.#committed !== undefined, spare) ? this.#numbered() : undefined;
+    return this.#back(this.#prefixes.top + 1, sets, this.#committed !== undefined, spare)
+      ? this.#numbered()
+      : undefined;
   }
 
   /** From the first to the last, with numbers for those after the drawn ones. */
   #numbered(): readonly Election[] {
     const { top } = this.#prefixes;
     let next = top + 1;
-    return this.#elections.toReversed().map((one) => (one.term > top ? { ...one, term: next++ } : one));
+    return this.#elections
+      .toReversed()
+      .map((one) => (one.term > top ? { ...one, term: next++ } : one));
   }
 
   /**
@@ -116,20 +123,26 @@ class Search {
     if (!this.#isNew(term, sets, owed, spare)) return false;
     const here = led.get(term);
     if (here !== undefined) {
-      return this.#lead(term, here, sets, owed, (before, stillOwed) => this.#back(term - 1, before, stillOwed, spare));
+      return this.#lead(term, here, sets, owed, (before, stillOwed) =>
+        this.#back(term - 1, before, stillOwed, spare),
+      );
     }
     const unled = sets.map((set) => set & this.#prefixes.before(term));
     if (!unled.includes(0n) && this.#back(term - 1, unled, owed, spare)) return true;
     if (spare === 0) return false;
     // Any number of terms may follow those that are drawn.
     const earlier = term > top ? term : term - 1;
-    const next = (before: Sets, stillOwed: boolean): boolean => this.#back(earlier, before, stillOwed, spare - 1);
+    const next = (before: Sets, stillOwed: boolean): boolean =>
+      this.#back(earlier, before, stillOwed, spare - 1);
     return this.#prefixes.logs.some((log, number) => {
       if (log.at(-1) === term) {
         const base = this.#prefixes.indexOf(log.slice(0, -1));
         return owed && this.#lead(term, { base, log: number, leader: undefined }, sets, owed, next);
       }
-      return (log.at(-1) ?? 0) < term && this.#lead(term, { base: number, log: number, leader: undefined }, sets, owed, next);
+      return (
+        (log.at(-1) ?? 0) < term &&
+        this.#lead(term, { base: number, log: number, leader: undefined }, sets, owed, next)
+      );
     });
   }
 
@@ -166,21 +179,32 @@ class Search {
   /** Tries each leader of a term, and whether the owed entry was committed in it. */
   #lead(
     term: number,
-    { base, log, leader }: { readonly base: number; readonly log: number; readonly leader: number | undefined },
+    {
+      base,
+      log,
+      leader,
+    }: { readonly base: number; readonly log: number; readonly leader: number | undefined },
     sets: Sets,
     owed: boolean,
     next: (before: Sets, owed: boolean) => boolean,
   ): boolean {
     const seen = new Set<string>();
     for (const [member, set] of sets.entries()) {
-      if ((leader !== undefined && leader !== member) || (set & bit(log)) === 0n || this.#isGone(member, term)) continue;
+      if (
+        (leader !== undefined && leader !== member) ||
+        (set & bit(log)) === 0n ||
+        this.#isGone(member, term)
+      )
+        continue;
       const name = this.#nameOf(set, member);
       if (seen.has(name)) continue;
       seen.add(name);
       const ends = sets.with(member, bit(log));
       const found =
-        this.#elect({ term, leader: member, base, log, committed: undefined, holders: [], after: ends }, owed, (before) =>
-          next(before, owed),
+        this.#elect(
+          { term, leader: member, base, log, committed: undefined, holders: [], after: ends },
+          owed,
+          (before) => next(before, owed),
         ) ||
         (owed && this.#commit(term, member, base, log, ends, (before) => next(before, false)));
       if (found) return true;
@@ -189,28 +213,51 @@ class Search {
   }
 
   /** A majority had the owed entry in this term, and one of the term itself (§5.4.2). */
-  #commit(term: number, leader: number, base: number, log: number, sets: Sets, next: (before: Sets) => boolean): boolean {
+  #commit(
+    term: number,
+    leader: number,
+    base: number,
+    log: number,
+    sets: Sets,
+    next: (before: Sets) => boolean,
+  ): boolean {
     const { logs, within } = this.#prefixes;
     const owed = assertDefined(this.#committed, 'entry to commit');
     if (((within[log] ?? 0n) & bit(owed)) === 0n || log === base) return false;
     const whole = logs[log] ?? [];
-    const committed = this.#prefixes.indexOf(whole.slice(0, Math.max(logs[owed]?.length ?? 0, (logs[base]?.length ?? 0) + 1)));
+    const committed = this.#prefixes.indexOf(
+      whole.slice(0, Math.max(logs[owed]?.length ?? 0, (logs[base]?.length ?? 0) + 1)),
+    );
     const beyond = this.#prefixes.beyond[committed] ?? 0n;
     return this.#choose(sets, leader, term, beyond, (after, others) =>
-      this.#elect({ term, leader, base, log, committed, holders: [leader, ...others], after }, false, next),
+      this.#elect(
+        { term, leader, base, log, committed, holders: [leader, ...others], after },
+        false,
+        next,
+      ),
     );
   }
 
   /** Whether a majority could elect the leader, given what their logs may have been before the term. */
-  #elect(election: Omit<Election, 'voters'>, owed: boolean, next: (before: Sets) => boolean): boolean {
+  #elect(
+    election: Omit<Election, 'voters'>,
+    owed: boolean,
+    next: (before: Sets) => boolean,
+  ): boolean {
     const { term, leader, base, log, after } = election;
     if (this.#rules.emptyEntry && base === log) return false;
     const before = after.map((set, member) =>
-      member === leader ? bit(base) : this.#isGone(member, term) ? set : this.#beforeTaking(this.#before(term, owed), base, log, set),
+      member === leader
+        ? bit(base)
+        : this.#isGone(member, term)
+          ? set
+          : this.#beforeTaking(this.#before(term, owed), base, log, set),
     );
     // A leader that leaves nothing must at least have brought somebody up to date.
     const isIdle =
-      base === log && !this.#prefixes.led.has(term) && before.every((set, member) => member === leader || set === after[member]);
+      base === log &&
+      !this.#prefixes.led.has(term) &&
+      before.every((set, member) => member === leader || set === after[member]);
     if (isIdle || before.includes(0n)) return false;
     const end: Next = (sets, voters) => {
       this.#elections.push({ ...election, voters });
@@ -228,10 +275,12 @@ class Search {
     const known = this.#rules.emptyEntry ? (within[base] ?? 0n) : 0n;
     const taken = set & (within[log] ?? 0n) & ~known;
     let length = 0;
-    for (const [number, { length: one }] of logs.entries()) if ((taken & bit(number)) !== 0n && one > length) length = one;
+    for (const [number, { length: one }] of logs.entries())
+      if ((taken & bit(number)) !== 0n && one > length) length = one;
     let before = set & earlier;
     // It took entries up to this length, of which it had not all.
-    for (const [number, common] of (shared[log] ?? []).entries()) if (common < length) before |= bit(number) & earlier;
+    for (const [number, common] of (shared[log] ?? []).entries())
+      if (common < length) before |= bit(number) & earlier;
     return before;
   }
 

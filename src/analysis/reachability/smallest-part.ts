@@ -1,6 +1,11 @@
 /** What can be left out of an impossible state so that it stays impossible. */
 
-import { isDescribed, unknownMember, type DrawnMember, type StateSketch } from '#analysis/reachability/state-sketch.ts';
+import {
+  isDescribed,
+  unknownMember,
+  type DrawnMember,
+  type StateSketch,
+} from '#analysis/reachability/state-sketch.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
 
 /**
@@ -8,7 +13,10 @@ import type { Rule } from '#analysis/reachability/rules.ts';
  * It breaks the rule of the whole if there is such a one.
  * @param ruleOf which rule forbids a state, if any does
  */
-export function smallestPart(drawing: StateSketch, ruleOf: (part: StateSketch) => Rule | undefined): StateSketch {
+export function smallestPart(
+  drawing: StateSketch,
+  ruleOf: (part: StateSketch) => Rule | undefined,
+): StateSketch {
   const rule = ruleOf(drawing);
   // Found by a longer search than parts get.
   if (rule === undefined) return drawing;
@@ -41,7 +49,9 @@ function lessOf(member: DrawnMember): readonly DrawnMember[] {
     ...(term === undefined ? [] : [{ ...member, term: undefined }]),
     ...(isDead ? [{ ...member, isDead: false }] : []),
     // Its own term may say enough, whatever its log is.
-    ...(log === undefined || leads !== undefined ? [] : [{ ...member, log: undefined, committed: 0 }]),
+    ...(log === undefined || leads !== undefined
+      ? []
+      : [{ ...member, log: undefined, committed: 0 }]),
   ];
   if (log === undefined) return said;
   const shorter = log.slice(0, -1);
@@ -53,6 +63,8 @@ function lessOf(member: DrawnMember): readonly DrawnMember[] {
           { ...member, committed: 0 },
           { ...member, committed: committed - 1 },
         ]),
-    ...(log.length === 0 ? [] : [{ ...member, log: shorter, committed: Math.min(committed, shorter.length) }]),
+    ...(log.length === 0
+      ? []
+      : [{ ...member, log: shorter, committed: Math.min(committed, shorter.length) }]),
   ];
 }

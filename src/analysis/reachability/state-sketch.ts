@@ -43,7 +43,8 @@ export const isDescribed = ({ leads, term, isDead, log }: DrawnMember): boolean 
   log !== undefined || leads !== undefined || term !== undefined || isDead;
 
 /** The last term that a member can have had a part in. */
-export const lastTermOf = ({ leads = Infinity, term = Infinity }: DrawnMember): number => Math.min(leads, term);
+export const lastTermOf = ({ leads = Infinity, term = Infinity }: DrawnMember): number =>
+  Math.min(leads, term);
 
 /** Members of the cluster that one or two drawn logs are taken from. */
 const WHOLE = [0, 3, 5];

@@ -54,7 +54,8 @@ function checksum(bytes: Bytes): bigint {
 function readMeta(view: DataView, at: number): Meta | undefined {
   const from = at + PAGE_HEAD;
   if (from + META_BYTES + 8 > view.byteLength) return undefined;
-  if (view.getUint32(from, true) !== MAGIC || view.getUint32(from + 4, true) !== VERSION) return undefined;
+  if (view.getUint32(from, true) !== MAGIC || view.getUint32(from + 4, true) !== VERSION)
+    return undefined;
   const body = new Uint8Array(view.buffer, view.byteOffset + from, META_BYTES);
   if (checksum(body) !== view.getBigUint64(from + META_BYTES, true)) return undefined;
   return {
@@ -67,7 +68,8 @@ function readMeta(view: DataView, at: number): Meta | undefined {
 
 /** Whether a file begins as a database does. */
 export const looksLikeBolt = (head: Bytes): boolean =>
-  head.length >= PAGE_HEAD + 4 && new DataView(head.buffer, head.byteOffset).getUint32(PAGE_HEAD, true) === MAGIC;
+  head.length >= PAGE_HEAD + 4 &&
+  new DataView(head.buffer, head.byteOffset).getUint32(PAGE_HEAD, true) === MAGIC;
 
 export class BoltFile {
   readonly #view: DataView;
@@ -83,11 +85,18 @@ export class BoltFile {
     });
     const [newest] = found.toSorted((a, b) => Number(b.transaction - a.transaction));
     if (newest === undefined) {
-      if (looksLikeBolt(file)) throw new BoltError(file.length < 2 * 4096 ? 'cut-off' : 'damaged', 'no meta page is whole');
+      if (looksLikeBolt(file))
+        throw new BoltError(
+          file.length < 2 * 4096 ? 'cut-off' : 'damaged',
+          'no meta page is whole',
+        );
       throw new BoltError('no-database', 'no meta page');
     }
     if (newest.pages * newest.pageSize > file.length)
-      throw new BoltError('cut-off', `${newest.pages} pages of ${newest.pageSize} bytes, and ${file.length} bytes`);
+      throw new BoltError(
+        'cut-off',
+        `${newest.pages} pages of ${newest.pageSize} bytes, and ${file.length} bytes`,
+      );
     this.#meta = newest;
   }
 
@@ -98,7 +107,8 @@ export class BoltFile {
    */
   *bucket(name: Bytes): Generator<Pair> {
     for (const { key, value, isBucket } of this.#walk(this.#meta.root, 0, new Set())) {
-      if (!isBucket || key.length !== name.length || !key.every((byte, i) => byte === name[i])) continue;
+      if (!isBucket || key.length !== name.length || !key.every((byte, i) => byte === name[i]))
+        continue;
       if (value.length < BUCKET_HEAD) throw new BoltError('damaged', 'a bucket without a head');
       const root = Number(new DataView(value.buffer, value.byteOffset).getBigUint64(0, true));
       // A small bucket has its only page with it.
@@ -108,20 +118,31 @@ export class BoltFile {
     }
   }
 
-  *#walk(page: number, depth: number, seen: Set<number>, within?: number): Generator<Pair & { readonly isBucket: boolean }> {
+  *#walk(
+    page: number,
+    depth: number,
+    seen: Set<number>,
+    within?: number,
+  ): Generator<Pair & { readonly isBucket: boolean }> {
     const { pageSize, pages } = this.#meta;
-    if (depth > DEPTH_MAX || page >= pages) throw new BoltError('damaged', `page ${page} at depth ${depth}`);
+    if (depth > DEPTH_MAX || page >= pages)
+      throw new BoltError('damaged', `page ${page} at depth ${depth}`);
     // Only meta pages have checksums. Damaged branches that share a page would make this walk exponential.
     if (seen.has(page)) throw new BoltError('damaged', `page ${page} is referenced twice`);
     seen.add(page);
     const at = within ?? page * pageSize;
     const flags = this.#u16(at + 8);
     const count = this.#u16(at + 10);
-    if ((flags & (BRANCH | LEAF)) === 0) throw new BoltError('damaged', `page ${page} is no part of a tree`);
+    if ((flags & (BRANCH | LEAF)) === 0)
+      throw new BoltError('damaged', `page ${page} is no part of a tree`);
     for (let i = 0; i < count; i++) {
       const element = at + PAGE_HEAD + i * ELEMENT_BYTES;
       if ((flags & BRANCH) !== 0) {
-        yield* this.#walk(this.#u32(element + 8) + this.#u32(element + 12) * 2 ** 32, depth + 1, seen);
+        yield* this.#walk(
+          this.#u32(element + 8) + this.#u32(element + 12) * 2 ** 32,
+          depth + 1,
+          seen,
+        );
         continue;
       }
       const from = element + this.#u32(element + 4);
@@ -135,7 +156,8 @@ export class BoltFile {
   }
 
   #bytes(at: number, length: number): Bytes {
-    if (at + length > this.#view.byteLength) throw new BoltError('damaged', `${length} bytes at ${at}`);
+    if (at + length > this.#view.byteLength)
+      throw new BoltError('damaged', `${length} bytes at ${at}`);
     return new Uint8Array(this.#view.buffer, this.#view.byteOffset + at, length);
   }
 

@@ -48,22 +48,23 @@ export type GivenFile =
   | { readonly type: 'problem'; readonly problem: FileProblem };
 
 /** How files begin that are no text; the bytes stand at `at`. */
-const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly bytes: Bytes }[] = [
-  { kind: 'simulated-snapshot', bytes: utf8('etcd playground db\n') },
-  // The first page of a bolt database: its meta page has this magic number behind the page's head.
-  { kind: 'snapshot', at: 16, bytes: Uint8Array.of(0xed, 0xda, 0x0c, 0xed) },
-  { kind: 'image', bytes: Uint8Array.of(0x89, 0x50, 0x4e, 0x47) },
-  { kind: 'image', bytes: Uint8Array.of(0xff, 0xd8, 0xff) },
-  { kind: 'image', bytes: utf8('GIF8') },
-  { kind: 'image', at: 8, bytes: utf8('WEBP') },
-  { kind: 'document', bytes: utf8('%PDF') },
-  { kind: 'archive', bytes: Uint8Array.of(0x50, 0x4b, 3, 4) },
-  { kind: 'archive', bytes: Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd) },
-  { kind: 'archive', bytes: Uint8Array.of(0xfd, 0x37, 0x7a, 0x58) },
-  { kind: 'archive', bytes: Uint8Array.of(0x37, 0x7a, 0xbc, 0xaf) },
-  { kind: 'archive', bytes: utf8('BZh') },
-  { kind: 'archive', at: 257, bytes: utf8('ustar') },
-];
+const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly bytes: Bytes }[] =
+  [
+    { kind: 'simulated-snapshot', bytes: utf8('etcd playground db\n') },
+    // The first page of a bolt database: its meta page has this magic number behind the page's head.
+    { kind: 'snapshot', at: 16, bytes: Uint8Array.of(0xed, 0xda, 0x0c, 0xed) },
+    { kind: 'image', bytes: Uint8Array.of(0x89, 0x50, 0x4e, 0x47) },
+    { kind: 'image', bytes: Uint8Array.of(0xff, 0xd8, 0xff) },
+    { kind: 'image', bytes: utf8('GIF8') },
+    { kind: 'image', at: 8, bytes: utf8('WEBP') },
+    { kind: 'document', bytes: utf8('%PDF') },
+    { kind: 'archive', bytes: Uint8Array.of(0x50, 0x4b, 3, 4) },
+    { kind: 'archive', bytes: Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd) },
+    { kind: 'archive', bytes: Uint8Array.of(0xfd, 0x37, 0x7a, 0x58) },
+    { kind: 'archive', bytes: Uint8Array.of(0x37, 0x7a, 0xbc, 0xaf) },
+    { kind: 'archive', bytes: utf8('BZh') },
+    { kind: 'archive', at: 257, bytes: utf8('ustar') },
+  ];
 
 /** How a script begins: what its further lines write into files says nothing about it. */
 const SCRIPT =
@@ -80,15 +81,25 @@ const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
   { kind: 'history', looks: /:type +[:"](?:invoke|ok|fail|info)\b/ },
   { kind: 'history', looks: /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)\s+:[\w-]+/m },
   { kind: 'history', looks: /^(?:INFO|WARN|ERROR|DEBUG) .*\bjepsen\b/m },
-  { kind: 'history', looks: /^[\t ]*(?:\[\s*)?\{(?=[^}]*"(?:type|op|f)" *: *")(?=[^}]*"(?:process|client)" *:)/m },
+  {
+    kind: 'history',
+    looks: /^[\t ]*(?:\[\s*)?\{(?=[^}]*"(?:type|op|f)" *: *")(?=[^}]*"(?:process|client)" *:)/m,
+  },
   // zap of etcd 3.5, and the older capnslog; in front of either there may be what a journal adds.
   // The beginning of each line may be cut off; the last is 3.6's console form.
   { kind: 'member-log', looks: /caller\\?"{1,2} ?: ?\\?"{1,2}[\w-]+\/[\w.-]+\.go:\d+\\?"{1,2},/ },
   { kind: 'member-log', looks: /\betcd\[\d+\]: |"SYSLOG_IDENTIFIER" ?: ?"etcd"/ },
-  { kind: 'member-log', looks: /\d\d:\d\d:\d\d\.\d+(?:Z|[+-]\d{4})\t(?:debug|info|warn|error|panic|fatal)\t[\w-]+\/[\w.-]+\.go:\d+\t/ },
+  {
+    kind: 'member-log',
+    looks:
+      /\d\d:\d\d:\d\d\.\d+(?:Z|[+-]\d{4})\t(?:debug|info|warn|error|panic|fatal)\t[\w-]+\/[\w.-]+\.go:\d+\t/,
+  },
   { kind: 'member-log', looks: /\{"level":"(?:debug|info|warn|error|panic|fatal)","ts":/ },
   { kind: 'member-log', looks: /\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\.\d+ [DINWEC] \| [\w/]+: / },
-  { kind: 'configuration', looks: /^["\t {]*(?:(?:initial|listen|advertise)-[\w-]+|data-dir)"?\s*:/m },
+  {
+    kind: 'configuration',
+    looks: /^["\t {]*(?:(?:initial|listen|advertise)-[\w-]+|data-dir)"?\s*:/m,
+  },
 ];
 
 /** Characters at the beginning that tell what a text is. */
@@ -113,7 +124,9 @@ export function detectFileType(file: Bytes): GivenFile {
   if (marked !== undefined) return { type: 'other', kind: marked.kind };
   const decoded = decodeText(bytes);
   if (decoded.type === 'error')
-    return bytes.subarray(0, HEAD).includes(0) ? { type: 'other', kind: 'binary' } : { type: 'problem', problem: decoded.problem };
+    return bytes.subarray(0, HEAD).includes(0)
+      ? { type: 'other', kind: 'binary' }
+      : { type: 'problem', problem: decoded.problem };
   const { text } = decoded;
   if (isRun(text)) return { type: 'run', text };
   const head = text.slice(0, HEAD);

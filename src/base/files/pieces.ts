@@ -59,4 +59,5 @@ export function* readPieces(file: Bytes, max: number): Generator<string, FilePro
   return undefined;
 }
 
-const withoutMark = (bytes: Bytes): Bytes => (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes);
+const withoutMark = (bytes: Bytes): Bytes =>
+  bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes;

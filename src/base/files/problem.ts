@@ -14,7 +14,12 @@ export type FileProblem =
   /** Compressed, where it must not be. */
   | { readonly type: 'compressed' }
   /** Text that is not in Unicode: the first byte that says so (`line` from 1), and what it probably is. */
-  | { readonly type: 'code-page'; readonly line: number; readonly byte: number; readonly codePage: CodePage }
+  | {
+      readonly type: 'code-page';
+      readonly line: number;
+      readonly byte: number;
+      readonly codePage: CodePage;
+    }
   /** No text at all: a character that no text holds. */
   | { readonly type: 'not-text'; readonly line: number };
 

@@ -15,8 +15,10 @@ interface RecordedCommand {
 }
 
 /** A header, a JSON field, user information in a URL, or a key file. */
-const IN_TEXT = /authorization ?:|password\\?"\s*:\s*\\?"[^"\\]|:\/\/[^\s/@"]+@|PRIVATE KEY-----\s+M/i;
-const FLAG = /^--(?:new-user-|dest-|discovery-|proxy-)?(?:password|user|username|oauth2-bearer)(?:=|$)/;
+const IN_TEXT =
+  /authorization ?:|password\\?"\s*:\s*\\?"[^"\\]|:\/\/[^\s/@"]+@|PRIVATE KEY-----\s+M/i;
+const FLAG =
+  /^--(?:new-user-|dest-|discovery-|proxy-)?(?:password|user|username|oauth2-bearer)(?:=|$)/;
 const VARIABLE = /^(?:\w{0,40}(?:passw|secret)\w{0,40}|ETCDCTL_USER(?:NAME)?)=[^=]/i;
 const USER_AT_HOST = /^[^/:@]+:[^/@]*@/;
 /** In the JSON lines that record an external client. Request bodies are base64 there, so the method has to tell. */
@@ -30,7 +32,11 @@ const COPY = 'curl -s http://127.0.0.1:2379/v3/kv/txn -d {"success":[{"request_p
 /** Whether these etcdctl arguments set a password, which may follow on standard input. */
 function setsPassword(words: readonly string[]): boolean {
   const command = words.findIndex((word) => /^(?:user|put|get|del|watch)$/.test(word));
-  if (words[command] !== 'user' || words.some((word) => /^(?:--no-password(?:=true)?|--help|-h)$/.test(word))) return false;
+  if (
+    words[command] !== 'user' ||
+    words.some((word) => /^(?:--no-password(?:=true)?|--help|-h)$/.test(word))
+  )
+    return false;
   return words.slice(command).some((word) => word === 'add' || word === 'passwd');
 }
 
@@ -44,7 +50,8 @@ function commandHasCredentials(command: string): boolean {
 }
 
 /** Arguments, input and files can all be shell scripts, so each is read as one. */
-const hasCredentials = (text: string): boolean => IN_TEXT.test(text) || text.split(/[\n;|&]/).some(commandHasCredentials);
+const hasCredentials = (text: string): boolean =>
+  IN_TEXT.test(text) || text.split(/[\n;|&]/).some(commandHasCredentials);
 
 /** Mutable; reads the commands of one run in order. */
 export class SensitiveContent {
@@ -58,9 +65,11 @@ export class SensitiveContent {
   }
 
   add(command: RecordedCommand): void {
-    if (this.#isFirst && command.argv?.join(' ').startsWith(COPY) === true) this.#found.add('real-data');
+    if (this.#isFirst && command.argv?.join(' ').startsWith(COPY) === true)
+      this.#found.add('real-data');
     this.#isFirst = false;
-    if (!this.#found.has('credentials') && this.#hasCredentials(command)) this.#found.add('credentials');
+    if (!this.#found.has('credentials') && this.#hasCredentials(command))
+      this.#found.add('credentials');
   }
 
   #hasCredentials(command: RecordedCommand): boolean {
@@ -79,7 +88,9 @@ export class SensitiveContent {
   }
 }
 
-export function sensitiveContent(commands: readonly { readonly command: RecordedCommand }[]): readonly SensitiveKind[] {
+export function sensitiveContent(
+  commands: readonly { readonly command: RecordedCommand }[],
+): readonly SensitiveKind[] {
   const content = new SensitiveContent();
   for (const { command } of commands) content.add(command);
   return content.found;

@@ -10,7 +10,8 @@ const LINES = 'play new --nodes 3\n# für 成员 😀\netcdctl put a é\n';
 
 function utf16(text: string, isLittle: boolean): Bytes {
   const out = new Uint8Array(2 * text.length);
-  for (let i = 0; i < text.length; i++) new DataView(out.buffer).setUint16(2 * i, text.charCodeAt(i), isLittle);
+  for (let i = 0; i < text.length; i++)
+    new DataView(out.buffer).setUint16(2 * i, text.charCodeAt(i), isLittle);
   return out;
 }
 
@@ -30,7 +31,10 @@ describe('a file of text', () => {
     ['lines of an old Mac', utf8(LINES.replaceAll('\n', '\r'))],
     ['what a terminal had coloured', utf8(LINES.replace('new', '\u001b[1;32mnew\u001b[0m'))],
     ['gzip', gzipSync(utf8(LINES))],
-    ['gzip in two parts', concatBytes([gzipSync(utf8(LINES.slice(0, 9))), gzipSync(utf8(LINES.slice(9)))])],
+    [
+      'gzip in two parts',
+      concatBytes([gzipSync(utf8(LINES.slice(0, 9))), gzipSync(utf8(LINES.slice(9)))]),
+    ],
   ])('reads the same as %s', (_name, file) => {
     expect(readText(file)).toEqual({ type: 'ok', text: LINES });
   });
@@ -38,7 +42,10 @@ describe('a file of text', () => {
   it.each([
     [Uint8Array.of(), 'the file is empty'],
     [utf8('\ufeff \r\n'), 'the file is empty'],
-    [gzipSync(utf8(LINES)).subarray(0, 40), 'the file is compressed (gzip), but truncated or damaged'],
+    [
+      gzipSync(utf8(LINES)).subarray(0, 40),
+      'the file is compressed (gzip), but truncated or damaged',
+    ],
     [
       concatBytes([utf8('play new\r\n# f'), Uint8Array.of(0xfc), utf8('r Anna\n')]),
       'line 2: byte 0xfc is not valid UTF-8. The text is probably in a Windows code page such as Windows-1252: save it as UTF-8',
@@ -72,11 +79,19 @@ describe('a file of text', () => {
 
   it('that is small and unpacks to more than the limit is not unpacked', () => {
     const bomb = gzipSync(new Uint8Array(4_000_000));
-    expect(unpack(bomb, 1_000_000)).toEqual({ type: 'error', problem: { type: 'too-large', max: 1_000_000, unpacked: true } });
-    expect(unpack(new Uint8Array(9), 8)).toMatchObject({ problem: { type: 'too-large', unpacked: false } });
+    expect(unpack(bomb, 1_000_000)).toEqual({
+      type: 'error',
+      problem: { type: 'too-large', max: 1_000_000, unpacked: true },
+    });
+    expect(unpack(new Uint8Array(9), 8)).toMatchObject({
+      problem: { type: 'too-large', unpacked: false },
+    });
   });
 
   it('that etcd itself would read must not be compressed', () => {
-    expect(decodeText(gzipSync(utf8(LINES)))).toEqual({ type: 'error', problem: { type: 'compressed' } });
+    expect(decodeText(gzipSync(utf8(LINES)))).toEqual({
+      type: 'error',
+      problem: { type: 'compressed' },
+    });
   });
 });

@@ -8,7 +8,9 @@ import type { CodePage, FileProblem } from '#base/files/problem.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 
-export type GivenText = { readonly type: 'ok'; readonly text: string } | { readonly type: 'error'; readonly problem: FileProblem };
+export type GivenText =
+  | { readonly type: 'ok'; readonly text: string }
+  | { readonly type: 'error'; readonly problem: FileProblem };
 
 const failed = (problem: FileProblem): GivenText => ({ type: 'error', problem });
 
@@ -27,24 +29,32 @@ export function decodeText(bytes: Bytes): GivenText {
   if (text.trim() === '') return failed({ type: 'empty' });
   // eslint-disable-next-line no-control-regex
   const odd = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f\u007f]/.exec(text);
-  return odd === null ? { type: 'ok', text } : failed({ type: 'not-text', line: lineOf(text, odd.index) });
+  return odd === null
+    ? { type: 'ok', text }
+    : failed({ type: 'not-text', line: lineOf(text, odd.index) });
 }
 
 /** Text with its lines ended by `\n` and without the colours of a terminal. */
 // eslint-disable-next-line no-control-regex
-export const plainText = (text: string): string => text.replace(/\r\n?/g, '\n').replace(/\u001b\[[\d;]*m/g, '');
+export const plainText = (text: string): string =>
+  text.replace(/\r\n?/g, '\n').replace(/\u001b\[[\d;]*m/g, '');
 
 const lineOf = (text: string, at: number): number => text.slice(0, at).split(/\r\n?|\n/).length;
 
-const starts = (bytes: Bytes, ...mark: readonly number[]): boolean => mark.every((byte, i) => bytes[i] === byte);
+const starts = (bytes: Bytes, ...mark: readonly number[]): boolean =>
+  mark.every((byte, i) => bytes[i] === byte);
 
 /** Whether the text is in UTF-16 or UTF-32, seen from how it begins. */
 export const isWideText = (head: Bytes): boolean =>
-  starts(head, 0xff, 0xfe) || starts(head, 0xfe, 0xff) || starts(head, 0, 0, 0xfe, 0xff) || unmarkedUtf16(head) !== undefined;
+  starts(head, 0xff, 0xfe) ||
+  starts(head, 0xfe, 0xff) ||
+  starts(head, 0, 0, 0xfe, 0xff) ||
+  unmarkedUtf16(head) !== undefined;
 
 function decode(bytes: Bytes): GivenText {
   if (starts(bytes, 0xef, 0xbb, 0xbf)) return fromStrictUtf8(bytes.subarray(3));
-  if (starts(bytes, 0xff, 0xfe, 0, 0) || starts(bytes, 0, 0, 0xfe, 0xff)) return fromUtf32(bytes, bytes[0] === 0xff);
+  if (starts(bytes, 0xff, 0xfe, 0, 0) || starts(bytes, 0, 0, 0xfe, 0xff))
+    return fromUtf32(bytes, bytes[0] === 0xff);
   if (starts(bytes, 0xff, 0xfe)) return fromUtf16(bytes.subarray(2), true);
   if (starts(bytes, 0xfe, 0xff)) return fromUtf16(bytes.subarray(2), false);
   const unmarked = unmarkedUtf16(bytes);
@@ -60,7 +70,12 @@ function unmarkedUtf16(bytes: Bytes): boolean | undefined {
     if (head[i + 1] === 0) odd++;
   }
   const most = 0.4 * (head.length / 2);
-  if (head.length < 4 || Math.max(even, odd) <= most || 8 * Math.min(even, odd) > Math.max(even, odd)) return undefined;
+  if (
+    head.length < 4 ||
+    Math.max(even, odd) <= most ||
+    8 * Math.min(even, odd) > Math.max(even, odd)
+  )
+    return undefined;
   return odd > even;
 }
 
@@ -72,7 +87,12 @@ function fromStrictUtf8(bytes: Bytes): GivenText {
     for (const char of text) {
       if (char === '\ufffd' && !starts(bytes.subarray(byte), 0xef, 0xbf, 0xbd)) {
         const line = lineOf(text, character);
-        return failed({ type: 'code-page', line, byte: bytes[byte] ?? 0, codePage: probablePage(bytes, text) });
+        return failed({
+          type: 'code-page',
+          line,
+          byte: bytes[byte] ?? 0,
+          codePage: probablePage(bytes, text),
+        });
       }
       const code = char.codePointAt(0) ?? 0;
       byte += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
@@ -111,7 +131,9 @@ function fromUtf16(bytes: Bytes, isLittle: boolean): GivenText {
   }
   // Half a character at the end, or half a pair anywhere: cut off, or no UTF-16.
   const isWhole = bytes.length % 2 === 0 && !/\p{Surrogate}/u.test(text);
-  return isWhole ? { type: 'ok', text } : failed({ type: 'code-page', line: 1, byte: bytes[0] ?? 0, codePage: 'utf-16' });
+  return isWhole
+    ? { type: 'ok', text }
+    : failed({ type: 'code-page', line: 1, byte: bytes[0] ?? 0, codePage: 'utf-16' });
 }
 
 function fromUtf32(bytes: Bytes, isLittle: boolean): GivenText {
@@ -119,7 +141,13 @@ function fromUtf32(bytes: Bytes, isLittle: boolean): GivenText {
   let text = '';
   for (let at = 4; at + 4 <= bytes.length; at += 4) {
     const code = view.getUint32(at, isLittle);
-    if (code > 0x10ffff) return failed({ type: 'code-page', line: lineOf(text, text.length), byte: bytes[at] ?? 0, codePage: 'utf-32' });
+    if (code > 0x10ffff)
+      return failed({
+        type: 'code-page',
+        line: lineOf(text, text.length),
+        byte: bytes[at] ?? 0,
+        codePage: 'utf-32',
+      });
     text += String.fromCodePoint(code);
   }
   return { type: 'ok', text };

@@ -14,7 +14,9 @@ const CHUNK = 16 * 1024;
 /** A gzip member ends with the CRC-32 and the length of its content. */
 const TRAILER_BYTES = 8;
 
-export type Unpacked = { readonly type: 'ok'; readonly bytes: Bytes } | { readonly type: 'error'; readonly problem: FileProblem };
+export type Unpacked =
+  | { readonly type: 'ok'; readonly bytes: Bytes }
+  | { readonly type: 'error'; readonly problem: FileProblem };
 
 const failed = (problem: FileProblem): Unpacked => ({ type: 'error', problem });
 
@@ -30,7 +32,10 @@ function gunzip(file: Bytes, max: number): Unpacked {
   const pieces = unpackPieces(file, max);
   for (let next = pieces.next(); ; next = pieces.next()) {
     if (next.done !== true) parts.push(next.value);
-    else return next.value === undefined ? { type: 'ok', bytes: concatBytes(parts) } : failed(next.value);
+    else
+      return next.value === undefined
+        ? { type: 'ok', bytes: concatBytes(parts) }
+        : failed(next.value);
   }
 }
 
@@ -80,6 +85,7 @@ export function* unpackPieces(file: Bytes, max: number): Generator<Bytes, FilePr
     yield* parts;
     parts = [];
   }
-  if (!isWhole || !(endsAt(file.length) || endsAt(lengthWithoutLineEnd(file)))) return { type: 'damaged-gzip' };
+  if (!isWhole || !(endsAt(file.length) || endsAt(lengthWithoutLineEnd(file))))
+    return { type: 'damaged-gzip' };
   return size === 0 ? { type: 'empty' } : undefined;
 }

@@ -3,13 +3,34 @@
 import fc from 'fast-check';
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
 
-const SHELL_SYNTAX = ['-', '--', '--prefix', '\nEOF\n', "'", '"', '\\', '\\xff', '$HOME', '`', '#', '~', '*', '%s', '='];
+const SHELL_SYNTAX = [
+  '-',
+  '--',
+  '--prefix',
+  '\nEOF\n',
+  "'",
+  '"',
+  '\\',
+  '\\xff',
+  '$HOME',
+  '`',
+  '#',
+  '~',
+  '*',
+  '%s',
+  '=',
+];
 const INVISIBLE = [' ', '\0', '\n', '\r\n', '\t', '\ufeff', '\u00a0', '\u0085', '\u2028'];
 const CHARACTERS = ['a', '7', 'ÿ', '键', '💩', '\ufffd'];
 const RAW_BYTES = ['\udcff', '\udcc3', '\udcbf', '\udced\udcb3\udcbf'];
 
 const piece = fc.oneof(
-  { weight: 3, arbitrary: fc.constantFrom(...SHELL_SYNTAX, ...INVISIBLE, ...CHARACTERS, ...RAW_BYTES).map(bytesOfText) },
+  {
+    weight: 3,
+    arbitrary: fc
+      .constantFrom(...SHELL_SYNTAX, ...INVISIBLE, ...CHARACTERS, ...RAW_BYTES)
+      .map(bytesOfText),
+  },
   { weight: 1, arbitrary: fc.uint8Array({ minLength: 1, maxLength: 4 }) },
 );
 

@@ -14,5 +14,11 @@ it('runs a test whose prerequisites are present', () => {
 });
 
 it('skips with the reason of the first missing prerequisite', () => {
-  expect(notesFor(present, { isMissing: true, skipReason: 'no curl' }, { isMissing: true, skipReason: 'no openssl' })).toEqual(['no curl']);
+  expect(
+    notesFor(
+      present,
+      { isMissing: true, skipReason: 'no curl' },
+      { isMissing: true, skipReason: 'no openssl' },
+    ),
+  ).toEqual(['no curl']);
 });

@@ -10,7 +10,10 @@ export interface Prerequisite {
  * from `beforeEach`.
  * @param context vitest's test context
  */
-export function skipIfMissing(context: { readonly skip: (note: string) => void }, ...prerequisites: readonly Prerequisite[]): void {
+export function skipIfMissing(
+  context: { readonly skip: (note: string) => void },
+  ...prerequisites: readonly Prerequisite[]
+): void {
   const missing = prerequisites.find(({ isMissing }) => isMissing);
   if (missing !== undefined) context.skip(missing.skipReason);
 }

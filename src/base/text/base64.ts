@@ -29,7 +29,9 @@ export function base64(bytes: Bytes): string {
   return out;
 }
 
-export type Base64Result = { readonly type: 'ok'; readonly bytes: Bytes } | { readonly type: 'error'; readonly message: string };
+export type Base64Result =
+  | { readonly type: 'ok'; readonly bytes: Bytes }
+  | { readonly type: 'error'; readonly message: string };
 
 /** Line breaks are passed over; the offset in an error is Go's. */
 export function fromBase64(text: string): Base64Result {
@@ -59,7 +61,10 @@ function plain(text: string): Base64Result | undefined {
 }
 
 function strict(text: string): Base64Result {
-  const corrupt = (at: number): Base64Result => ({ type: 'error', message: `illegal base64 data at input byte ${at}` });
+  const corrupt = (at: number): Base64Result => ({
+    type: 'error',
+    message: `illegal base64 data at input byte ${at}`,
+  });
   const out: number[] = [];
   let at = 0;
   const skipBreaks = (): void => {

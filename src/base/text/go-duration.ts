@@ -20,7 +20,9 @@ export function formatDuration(nanos: number): string {
   const minutes = Math.floor(nanos / 60e9);
   const seconds = `${decimal(nanos % 60e9, 9)}s`;
   if (minutes === 0) return seconds;
-  return minutes < 60 ? `${minutes}m${seconds}` : `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}`;
+  return minutes < 60
+    ? `${minutes}m${seconds}`
+    : `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}`;
 }
 
 /** The same for virtual time. @param micros whole microseconds */

@@ -21,11 +21,14 @@ const hex = (value: number, digits: number): string => value.toString(16).padSta
 function characterLength(bytes: Bytes, at: number): number {
   const b = bytes[at] ?? 0;
   const n = b < 0x80 ? 1 : b < 0xe0 ? 2 : b < 0xf0 ? 3 : 4;
-  return fromUtf8(bytes.subarray(at, at + n)).includes('\ufffd') && !isReplacement(bytes, at) ? 0 : n;
+  return fromUtf8(bytes.subarray(at, at + n)).includes('\ufffd') && !isReplacement(bytes, at)
+    ? 0
+    : n;
 }
 
 /** U+FFFD itself is a character like any other. */
-const isReplacement = (bytes: Bytes, at: number): boolean => bytes[at] === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd;
+const isReplacement = (bytes: Bytes, at: number): boolean =>
+  bytes[at] === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd;
 
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 

@@ -5,14 +5,17 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 
-export type UrlsResult = { readonly ok: true; readonly urls: readonly string[] } | { readonly ok: false; readonly message: string };
+export type UrlsResult =
+  | { readonly ok: true; readonly urls: readonly string[] }
+  | { readonly ok: false; readonly message: string };
 
 /** Why Go cannot parse a URL; '' if it can. Covers what a URL of a member may look like, not all of RFC 3986. */
 function parseProblem(text: string): string {
   if (/[\u0000-\u001f\u007f]/.test(text)) return 'net/url: invalid control character in URL';
   if (text.startsWith(':')) return 'missing protocol scheme';
   const scheme = /^([a-zA-Z][a-zA-Z0-9+.-]*):/.exec(text)?.[1];
-  if (scheme === undefined) return /^[^/]*:/.test(text) ? 'first path segment in URL cannot contain colon' : '';
+  if (scheme === undefined)
+    return /^[^/]*:/.test(text) ? 'first path segment in URL cannot contain colon' : '';
   const host = /^[^:]*:\/\/([^/?#]*)/.exec(text)?.[1];
   if (host === undefined) return '';
   const bad = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(host)?.[0];
@@ -20,15 +23,20 @@ function parseProblem(text: string): string {
   const odd = /[ "<>\\^`{|}]/.exec(host)?.[0];
   if (odd !== undefined) return `invalid character ${goQuote(odd)} in host name`;
   const port = /:[^:\]]*$/.exec(host)?.[0];
-  return port !== undefined && !/^:\d*$/.test(port) ? `invalid port ${goQuote(port)} after host` : '';
+  return port !== undefined && !/^:\d*$/.test(port)
+    ? `invalid port ${goQuote(port)} after host`
+    : '';
 }
 
 function problemOf(text: string): string {
   const problem = parseProblem(text);
   if (problem !== '') return `parse ${goQuote(text)}: ${problem}`;
-  const [, scheme = '', host = '', path = ''] = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)/.exec(text) ?? [];
-  if (!['http', 'https', 'unix', 'unixs'].includes(scheme.toLowerCase())) return `URL scheme must be http, https, unix, or unixs: ${text}`;
-  if (!/^(?:[^:[\]]*|\[[^[\]]*\]):\d*$/.test(host)) return `URL address does not have the form "host:port": ${text}`;
+  const [, scheme = '', host = '', path = ''] =
+    /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)/.exec(text) ?? [];
+  if (!['http', 'https', 'unix', 'unixs'].includes(scheme.toLowerCase()))
+    return `URL scheme must be http, https, unix, or unixs: ${text}`;
+  if (!/^(?:[^:[\]]*|\[[^[\]]*\]):\d*$/.test(host))
+    return `URL address does not have the form "host:port": ${text}`;
   return path === '' ? '' : `URL must not contain a path: ${text}`;
 }
 
@@ -53,4 +61,5 @@ export function parseUrls(texts: readonly string[]): UrlsResult {
 }
 
 /** Host and port of a client URL, as `--endpoints` takes them. */
-export const endpointOf = (url: string): string => url.replace(/^https?:\/\//, '').replace(/\/$/, '');
+export const endpointOf = (url: string): string =>
+  url.replace(/^https?:\/\//, '').replace(/\/$/, '');

@@ -1,2 +1,3 @@
 /** A text as part of a regular expression that finds just that text. */
-export const patternText = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/-]/g, String.raw`\$&`);
+export const patternText = (text: string): string =>
+  text.replace(/[\\^$.*+?()[\]{}|/-]/g, String.raw`\$&`);

@@ -2,19 +2,29 @@
 
 import { hexEscapes, mergeRawBytes } from '#base/text/byte-escapes.ts';
 
-const WRITTEN: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', '\\': '\\\\', "'": "\\'" };
+const WRITTEN: Readonly<Record<string, string>> = {
+  '\n': '\\n',
+  '\t': '\\t',
+  '\r': '\\r',
+  '\\': '\\\\',
+  "'": "\\'",
+};
 
 /** Writes a word in bash's `$'…'`. */
 function quoteAnsi(text: string): string {
   // Raw bytes that together form a character would be read back as that character, which changes a recorded command.
   const bytesAsHex = mergeRawBytes(text) === text;
   const escape = (ch: string): string =>
-    WRITTEN[ch] ?? (bytesAsHex && /[\udc80-\udcff]/.test(ch) ? hexEscapes(ch) : `\\u${ch.charCodeAt(0).toString(16).padStart(4, '0')}`);
+    WRITTEN[ch] ??
+    (bytesAsHex && /[\udc80-\udcff]/.test(ch)
+      ? hexEscapes(ch)
+      : `\\u${ch.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return `$'${text.replace(/[\p{Cc}\p{Cs}\u2028\u2029\\']/gu, escape)}'`;
 }
 
 /** A word that stands for itself, whatever it holds. */
-export const inSingleQuotes = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
+export const inSingleQuotes = (word: string): string =>
+  `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 /** Words that need no quotes. `#` and `&` are safe inside a word only, so they are left out. */
 const PLAIN_WORD = /^[A-Za-z0-9_@%+=:,./^~\u0080-\uffff-]+$/;

@@ -65,7 +65,9 @@ export const keyText = (key: string): string => pem(KEY, key);
 
 /** All blocks of a file, in order; what stands between them means nothing. */
 export function pemBlocks(text: string): readonly PemBlock[] {
-  return [...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----\s([A-Za-z0-9+/=\s]*)-----END \1-----/g)].flatMap(([, type = '', body = '']) => {
+  return [
+    ...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----\s([A-Za-z0-9+/=\s]*)-----END \1-----/g),
+  ].flatMap(([, type = '', body = '']) => {
     const data = fromBase64(body.replace(/\s/g, ''));
     return data.type === 'error' ? [] : [{ type, data: data.bytes }];
   });
@@ -79,7 +81,9 @@ function contentOf({ data }: PemBlock): Serializable {
   try {
     const outer = decodePlain(data);
     const [hash, content] = Array.isArray(outer) ? (outer as readonly Serializable[]) : []; // Array.isArray loses what it holds
-    return content instanceof Uint8Array && hashText(content) === hash ? decodePlain(content) : undefined;
+    return content instanceof Uint8Array && hashText(content) === hash
+      ? decodePlain(content)
+      : undefined;
   } catch {
     return undefined; // bytes of something else
   }
@@ -87,7 +91,9 @@ function contentOf({ data }: PemBlock): Serializable {
 
 export function certificateIn(block: PemBlock): Certificate | undefined {
   const value = contentOf(block);
-  return isPlainRecord(value) && typeof value['signedBy'] === 'string' ? (value as unknown as Certificate) : undefined; // its hash says that it is one
+  return isPlainRecord(value) && typeof value['signedBy'] === 'string'
+    ? (value as unknown as Certificate)
+    : undefined; // its hash says that it is one
 }
 
 export function keyIn(block: PemBlock): string | undefined {

@@ -1,17 +1,33 @@
 /** Certificates and keys out of the files that a flag names, and what Go says of files that do not fit. */
 
-import { certificateIn, isCertificateBlock, isKeyBlock, keyIn, pemBlocks, publicKeyOf, type Certificate } from '#base/tls/certificate.ts';
+import {
+  certificateIn,
+  isCertificateBlock,
+  isKeyBlock,
+  keyIn,
+  pemBlocks,
+  publicKeyOf,
+  type Certificate,
+} from '#base/tls/certificate.ts';
 
-export type Loaded<T> = { readonly type: 'ok'; readonly value: T } | { readonly type: 'error'; readonly message: string };
+export type Loaded<T> =
+  | { readonly type: 'ok'; readonly value: T }
+  | { readonly type: 'error'; readonly message: string };
 
-const problem = (message: string): { readonly type: 'error'; readonly message: string } => ({ type: 'error', message });
+const problem = (message: string): { readonly type: 'error'; readonly message: string } => ({
+  type: 'error',
+  message,
+});
 
 /** What `--cacert` and `--trusted-ca-file` name. A text without any certificate is nobody that could be trusted. */
 export function readAuthorities(text: string): Loaded<readonly Certificate[]> {
   const found: Certificate[] = [];
   for (const block of pemBlocks(text)) {
     const certificate = certificateIn(block);
-    if (certificate === undefined) return problem(isKeyBlock(block) ? 'x509: malformed tbs certificate' : 'x509: malformed certificate');
+    if (certificate === undefined)
+      return problem(
+        isKeyBlock(block) ? 'x509: malformed tbs certificate' : 'x509: malformed certificate',
+      );
     found.push(certificate);
   }
   return { type: 'ok', value: found };
@@ -22,7 +38,8 @@ export function readPair(certificateFile: string, keyFile: string): Loaded<Certi
   const blocks = pemBlocks(certificateFile);
   const first = blocks.find(isCertificateBlock);
   if (first === undefined) {
-    if (blocks.length === 0) return problem('tls: failed to find any PEM data in certificate input');
+    if (blocks.length === 0)
+      return problem('tls: failed to find any PEM data in certificate input');
     return problem(
       blocks.some(isKeyBlock)
         ? 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched'

@@ -1,7 +1,13 @@
 /** How a connection with TLS begins, or does not: what either side finds of the other, and what each says of it. */
 
 import type { Certificate } from '#base/tls/certificate.ts';
-import { curlText, goProblem, goText, openSslProblem, type CertificateProblem } from '#base/tls/verify.ts';
+import {
+  curlText,
+  goProblem,
+  goText,
+  openSslProblem,
+  type CertificateProblem,
+} from '#base/tls/verify.ts';
 
 /** Which library speaks, for its words: that of etcd 3.4, that of later ones, curl's. */
 export type TlsLibrary = 'go-1.19' | 'go' | 'openssl';
@@ -49,11 +55,26 @@ interface Alert {
 }
 
 const OPENSSL = 'OpenSSL/3.0.19';
-const CERTIFICATE_REQUIRED: Alert = { go: 'certificate required', openssl: '0A00045C:SSL routines::tlsv13 alert certificate required' };
-const BAD_CERTIFICATE: Alert = { go: 'bad certificate', openssl: '0A000412:SSL routines::sslv3 alert bad certificate' };
-const EXPIRED: Alert = { go: 'expired certificate', openssl: '0A000415:SSL routines::sslv3 alert certificate expired' };
-const UNKNOWN_AUTHORITY: Alert = { go: 'unknown certificate authority', openssl: '0A000418:SSL routines::tlsv1 alert unknown ca' };
-const INTERNAL_ERROR: Alert = { go: 'internal error', openssl: '0A000438:SSL routines::tlsv1 alert internal error' };
+const CERTIFICATE_REQUIRED: Alert = {
+  go: 'certificate required',
+  openssl: '0A00045C:SSL routines::tlsv13 alert certificate required',
+};
+const BAD_CERTIFICATE: Alert = {
+  go: 'bad certificate',
+  openssl: '0A000412:SSL routines::sslv3 alert bad certificate',
+};
+const EXPIRED: Alert = {
+  go: 'expired certificate',
+  openssl: '0A000415:SSL routines::sslv3 alert certificate expired',
+};
+const UNKNOWN_AUTHORITY: Alert = {
+  go: 'unknown certificate authority',
+  openssl: '0A000418:SSL routines::tlsv1 alert unknown ca',
+};
+const INTERNAL_ERROR: Alert = {
+  go: 'internal error',
+  openssl: '0A000438:SSL routines::tlsv1 alert internal error',
+};
 
 const ALERTS: Readonly<Record<CertificateProblem['type'], Alert>> = {
   expired: EXPIRED,
@@ -79,12 +100,24 @@ function clientRefuses(client: TlsClient, problem: CertificateProblem): Handshak
   }
   const prefix = client.library === 'go' ? 'tls: failed to verify certificate: ' : '';
   const message = `transport: authentication handshake failed: ${prefix}${goText(problem)}`;
-  return { type: 'failed', client: goFailure(message), server: 'remote error: tls: bad certificate' };
+  return {
+    type: 'failed',
+    client: goFailure(message),
+    server: 'remote error: tls: bad certificate',
+  };
 }
 
-function serverRefuses(client: TlsClient, server: TlsServer, problem: CertificateProblem): Handshake {
+function serverRefuses(
+  client: TlsClient,
+  server: TlsServer,
+  problem: CertificateProblem,
+): Handshake {
   const what = server.library === 'go' ? 'certificate' : 'client certificate';
-  return { type: 'failed', client: alerted(client, ALERTS[problem.type]), server: `tls: failed to verify ${what}: ${goText(problem)}` };
+  return {
+    type: 'failed',
+    client: alerted(client, ALERTS[problem.type]),
+    server: `tls: failed to verify ${what}: ${goText(problem)}`,
+  };
 }
 
 /** Both sides speak TLS. */
@@ -93,7 +126,9 @@ export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
     const failure =
       client.library === 'openssl'
         ? { message: `${OPENSSL}: error:${INTERNAL_ERROR.openssl}`, code: 35 }
-        : goFailure(`transport: authentication handshake failed: remote error: tls: ${INTERNAL_ERROR.go}`);
+        : goFailure(
+            `transport: authentication handshake failed: remote error: tls: ${INTERNAL_ERROR.go}`,
+          );
     return { type: 'failed', client: failure, server: server.certificate };
   }
   const find = client.library === 'openssl' ? openSslProblem : goProblem;
@@ -101,10 +136,16 @@ export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
   if (doubt !== undefined) return clientRefuses(client, doubt);
   if (server.authorities === undefined) return { type: 'ok', client: client.certificate };
   if (client.certificate === undefined)
-    return { type: 'failed', client: alerted(client, CERTIFICATE_REQUIRED), server: "tls: client didn't provide a certificate" };
+    return {
+      type: 'failed',
+      client: alerted(client, CERTIFICATE_REQUIRED),
+      server: "tls: client didn't provide a certificate",
+    };
   const { authorities, now } = server;
   const problem = goProblem(client.certificate, { authorities, now, host: undefined });
-  return problem === undefined ? { type: 'ok', client: client.certificate } : serverRefuses(client, server, problem);
+  return problem === undefined
+    ? { type: 'ok', client: client.certificate }
+    : serverRefuses(client, server, problem);
 }
 
 /** TLS to a port that speaks plain HTTP: it closes the connection. @param address `host:port` */
@@ -114,6 +155,9 @@ export const atPlainPort = (library: TlsLibrary, address: string): ConnectionFai
     : goFailure('transport: authentication handshake failed: EOF');
 
 /** Plain HTTP to a port that speaks TLS: it closes the connection, which curl has words of its own for. */
-export const AT_TLS_PORT: ConnectionFailure = { message: 'error reading server preface: EOF', code: 52 };
+export const AT_TLS_PORT: ConnectionFailure = {
+  message: 'error reading server preface: EOF',
+  code: 52,
+};
 /** What the port says of it. */
 export const NO_HANDSHAKE = 'tls: first record does not look like a TLS handshake';

@@ -26,10 +26,15 @@ export interface CertificateRequest {
 const SERIAL_DIGITS = 40;
 
 /** An IPv4 or IPv6 address, and no name. */
-export const isAddress = (host: string): boolean => /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) || host.includes(':');
+export const isAddress = (host: string): boolean =>
+  /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) || host.includes(':');
 
 /** @param signer undefined: it signs itself */
-function issue(request: CertificateRequest, signer: Identity | undefined, isAuthority: boolean): Identity {
+function issue(
+  request: CertificateRequest,
+  signer: Identity | undefined,
+  isAuthority: boolean,
+): Identity {
   const { subject, hosts, notBefore, notAfter, seed } = request;
   const key = toHex(sha256(utf8(`key/${seed}`)));
   const publicKey = publicKeyOf(key);
@@ -51,8 +56,11 @@ function issue(request: CertificateRequest, signer: Identity | undefined, isAuth
 }
 
 /** A certificate authority. */
-export const makeAuthority = (request: Omit<CertificateRequest, 'hosts'>): Identity => issue({ ...request, hosts: [] }, undefined, true);
+export const makeAuthority = (request: Omit<CertificateRequest, 'hosts'>): Identity =>
+  issue({ ...request, hosts: [] }, undefined, true);
 /** A certificate for a server or a client. */
-export const issueBy = (authority: Identity, request: CertificateRequest): Identity => issue(request, authority, false);
+export const issueBy = (authority: Identity, request: CertificateRequest): Identity =>
+  issue(request, authority, false);
 /** One that nobody vouches for, as `--auto-tls` makes. */
-export const selfSigned = (request: CertificateRequest): Identity => issue(request, undefined, false);
+export const selfSigned = (request: CertificateRequest): Identity =>
+  issue(request, undefined, false);

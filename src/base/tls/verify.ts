@@ -21,7 +21,11 @@ export type CertificateProblem =
   | { readonly type: 'expired' | 'early'; readonly certificate: Certificate; readonly now: number }
   | { readonly type: 'name'; readonly certificate: Certificate; readonly host: string }
   /** `namesake`: an authority with the right name and another key. */
-  | { readonly type: 'unknown-authority'; readonly isSelfSigned: boolean; readonly namesake: string | undefined }
+  | {
+      readonly type: 'unknown-authority';
+      readonly isSelfSigned: boolean;
+      readonly namesake: string | undefined;
+    }
   | { readonly type: 'usage' };
 
 const SECONDS_PER_DAY = 86_400;
@@ -31,39 +35,61 @@ function timeProblem(certificate: Certificate, now: number): CertificateProblem 
   return now > certificate.notAfter ? { type: 'expired', certificate, now } : undefined;
 }
 
-const sameName = (a: Name, b: Name): boolean => a.common === b.common && a.organization === b.organization;
+const sameName = (a: Name, b: Name): boolean =>
+  a.common === b.common && a.organization === b.organization;
 
 /** Its authority must be known and valid itself. Chains have no links between here. */
-function trustProblem(certificate: Certificate, { authorities, now }: Demand): CertificateProblem | undefined {
+function trustProblem(
+  certificate: Certificate,
+  { authorities, now }: Demand,
+): CertificateProblem | undefined {
   const signer = authorities.find((one) => one.publicKey === certificate.signedBy);
   if (signer !== undefined) return timeProblem(signer, now);
-  const namesake = authorities.find((one) => one.isAuthority && sameName(one.subject, certificate.issuer));
+  const namesake = authorities.find(
+    (one) => one.isAuthority && sameName(one.subject, certificate.issuer),
+  );
   const isSelfSigned = certificate.publicKey === certificate.signedBy;
   return { type: 'unknown-authority', isSelfSigned, namesake: namesake?.subject.common };
 }
 
 /** `*.example.com` is one more word before the rest. */
 const matches = (pattern: string, host: string): boolean =>
-  pattern.startsWith('*.') ? host.replace(/^[^.]+/, '*') === pattern : pattern.toLowerCase() === host.toLowerCase();
+  pattern.startsWith('*.')
+    ? host.replace(/^[^.]+/, '*') === pattern
+    : pattern.toLowerCase() === host.toLowerCase();
 
-function nameProblem(certificate: Certificate, host: string | undefined): CertificateProblem | undefined {
+function nameProblem(
+  certificate: Certificate,
+  host: string | undefined,
+): CertificateProblem | undefined {
   if (host === undefined) return undefined;
-  const isMeant = isAddress(host) ? certificate.addresses.includes(host) : certificate.dnsNames.some((name) => matches(name, host));
+  const isMeant = isAddress(host)
+    ? certificate.addresses.includes(host)
+    : certificate.dnsNames.some((name) => matches(name, host));
   return isMeant ? undefined : { type: 'name', certificate, host };
 }
 
-const usageProblem = ({ forServers, forClients }: Certificate, { host }: Demand): CertificateProblem | undefined =>
+const usageProblem = (
+  { forServers, forClients }: Certificate,
+  { host }: Demand,
+): CertificateProblem | undefined =>
   (host === undefined ? forClients : forServers) ? undefined : { type: 'usage' };
 
 /** The first thing that Go finds wrong. */
-export const goProblem = (certificate: Certificate, demand: Demand): CertificateProblem | undefined =>
+export const goProblem = (
+  certificate: Certificate,
+  demand: Demand,
+): CertificateProblem | undefined =>
   timeProblem(certificate, demand.now) ??
   nameProblem(certificate, demand.host) ??
   trustProblem(certificate, demand) ??
   usageProblem(certificate, demand);
 
 /** The first thing that OpenSSL finds wrong, and curl after it, who takes the common name where there are no others. */
-export function openSslProblem(certificate: Certificate, demand: Demand): CertificateProblem | undefined {
+export function openSslProblem(
+  certificate: Certificate,
+  demand: Demand,
+): CertificateProblem | undefined {
   const { dnsNames, addresses, subject } = certificate;
   const isOldStyle = dnsNames.length + addresses.length === 0 && subject.common === demand.host;
   return (
@@ -86,7 +112,8 @@ export function rfc3339(seconds: number): string {
 function nameText({ dnsNames, addresses, subject }: Certificate, host: string): string {
   if (dnsNames.length + addresses.length === 0 && subject.common === host)
     return 'certificate relies on legacy Common Name field, use SANs instead';
-  if (isAddress(host) && addresses.length === 0) return `cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
+  if (isAddress(host) && addresses.length === 0)
+    return `cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
   const valid = (isAddress(host) ? addresses : dnsNames).join(', ');
   return valid === ''
     ? `certificate is not valid for any names, but wanted to match ${host}`
@@ -99,7 +126,10 @@ export function goText(problem: CertificateProblem): string {
     case 'expired':
     case 'early': {
       const { certificate, now } = problem;
-      const limit = problem.type === 'expired' ? `after ${rfc3339(certificate.notAfter)}` : `before ${rfc3339(certificate.notBefore)}`;
+      const limit =
+        problem.type === 'expired'
+          ? `after ${rfc3339(certificate.notAfter)}`
+          : `before ${rfc3339(certificate.notBefore)}`;
       return `x509: certificate has expired or is not yet valid: current time ${rfc3339(now)} is ${limit}`;
     }
     case 'name':

@@ -66,12 +66,18 @@ export const ERRORS = {
    * FailedPrecondition in the server's own table, yet Unknown is what reaches a client: the table's key is the client's
    * error.
    */
-  MemberNotEnoughStarted: etcd(Code.Unknown, 're-configuration failed due to not enough started members'),
+  MemberNotEnoughStarted: etcd(
+    Code.Unknown,
+    're-configuration failed due to not enough started members',
+  ),
   UnhealthyCluster: etcd(Code.Unavailable, 'unhealthy cluster'),
   MemberBadURLs: etcd(Code.InvalidArgument, 'given member URLs are invalid'),
   MemberNotFound: etcd(Code.NotFound, 'member not found'),
   MemberNotLearner: etcd(Code.FailedPrecondition, 'can only promote a learner member'),
-  MemberLearnerNotReady: etcd(Code.FailedPrecondition, 'can only promote a learner member which is in sync with leader'),
+  MemberLearnerNotReady: etcd(
+    Code.FailedPrecondition,
+    'can only promote a learner member which is in sync with leader',
+  ),
   TooManyLearners: etcd(Code.FailedPrecondition, 'too many learner members in cluster'),
   ClusterIdMismatch: etcd(Code.FailedPrecondition, 'cluster ID mismatch'),
 
@@ -103,9 +109,18 @@ export const ERRORS = {
   /** The member stops while the proposal waits. */
   Stopped: unknown(Code.Unavailable, 'etcdserver: server stopped'),
   Timeout: unknown(Code.Unavailable, 'etcdserver: request timed out'),
-  TimeoutDueToLeaderFail: unknown(Code.Unavailable, 'etcdserver: request timed out, possibly due to previous leader failure'),
-  TimeoutDueToConnectionLost: unknown(Code.Unavailable, 'etcdserver: request timed out, possibly due to connection lost'),
-  TimeoutWaitAppliedIndex: unknown(Code.Unavailable, 'etcdserver: request timed out, waiting for the applied index took too long'),
+  TimeoutDueToLeaderFail: unknown(
+    Code.Unavailable,
+    'etcdserver: request timed out, possibly due to previous leader failure',
+  ),
+  TimeoutDueToConnectionLost: unknown(
+    Code.Unavailable,
+    'etcdserver: request timed out, possibly due to connection lost',
+  ),
+  TimeoutWaitAppliedIndex: unknown(
+    Code.Unavailable,
+    'etcdserver: request timed out, waiting for the applied index took too long',
+  ),
   Corrupt: etcd(Code.DataLoss, 'corrupt cluster'),
   NotSupportedForLearner: etcd(Code.Unavailable, 'rpc not supported for learner'),
   BadLeaderTransferee: etcd(Code.FailedPrecondition, 'bad leader transferee'),
@@ -130,11 +145,14 @@ export type ErrorName = keyof typeof ERRORS;
 export function unimplemented(path: string): ApiError {
   const cut = path.lastIndexOf('/');
   const service = path.slice(path.startsWith('/') ? 1 : 0, Math.max(cut, 0));
-  if (service === '') return definite(Code.Unimplemented, `malformed method name: ${JSON.stringify(path)}`);
+  if (service === '')
+    return definite(Code.Unimplemented, `malformed method name: ${JSON.stringify(path)}`);
   const known = SERVICE_NAMES.has(service);
   return definite(
     Code.Unimplemented,
-    known ? `unknown method ${path.slice(cut + 1)} for service ${service}` : `unknown service ${service}`,
+    known
+      ? `unknown method ${path.slice(cut + 1)} for service ${service}`
+      : `unknown service ${service}`,
   );
 }
 
@@ -152,7 +170,9 @@ const SERVICE_NAMES: ReadonlySet<string> = new Set([
 /** An error without a code of its own: it reaches clients as Unknown with its raw text. */
 export const unknownError = (message: string): ApiError => unknown(Code.Unknown, message);
 
-const BY_MESSAGE: ReadonlyMap<string, ApiError> = new Map(Object.values(ERRORS).map((e) => [e.message, e]));
+const BY_MESSAGE: ReadonlyMap<string, ApiError> = new Map(
+  Object.values(ERRORS).map((e) => [e.message, e]),
+);
 
 /**
  * What a client makes of the status that ended a call. An unlisted text keeps its code; its effect is then unknown,
@@ -185,4 +205,6 @@ export function httpStatus(code: number): number {
   return HTTP_STATUS[code] ?? 500;
 }
 
-const HTTP_STATUS: readonly number[] = [200, 408, 500, 400, 504, 404, 409, 403, 429, 412, 409, 400, 501, 500, 503, 500, 401];
+const HTTP_STATUS: readonly number[] = [
+  200, 408, 500, 400, 504, 404, 409, 403, 429, 412, 409, 400, 501, 500, 503, 500, 401,
+];

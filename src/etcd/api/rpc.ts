@@ -15,7 +15,16 @@ import {
 } from '#etcd/api/gen/services.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
 
-export { AuthService, ClusterService, ElectionService, KVService, LeaseService, LockService, MaintenanceService, WatchService };
+export {
+  AuthService,
+  ClusterService,
+  ElectionService,
+  KVService,
+  LeaseService,
+  LockService,
+  MaintenanceService,
+  WatchService,
+};
 
 /** One message each way; one request and a stream of responses; streams both ways. */
 export type MethodKind = 'unary' | 'server-stream' | 'bidi';
@@ -44,7 +53,9 @@ const SERVICES: readonly Readonly<Record<string, Method>>[] = [
 
 /** Every method by its path, in the order of the services. */
 export const METHODS: ReadonlyMap<string, Method> = new Map(
-  SERVICES.flatMap((service) => Object.values(service).map((method) => [method.path, method] as const)),
+  SERVICES.flatMap((service) =>
+    Object.values(service).map((method) => [method.path, method] as const),
+  ),
 );
 
 /** The method of a path; undefined for a path that no etcd server knows (gRPC answers Unimplemented, code 12). */

@@ -1,6 +1,14 @@
 /** What the JSON form of a message needs to know of it; the tables themselves are generated (`gen/schema.ts`). */
 
-export type FieldKind = 'bytes' | 'string' | 'int64' | 'uint64' | 'uint32' | 'bool' | 'enum' | 'message';
+export type FieldKind =
+  | 'bytes'
+  | 'string'
+  | 'int64'
+  | 'uint64'
+  | 'uint32'
+  | 'bool'
+  | 'enum'
+  | 'message';
 
 /** One field of a message. */
 export interface FieldSchema {

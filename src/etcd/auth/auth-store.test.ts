@@ -8,7 +8,11 @@ import { simTime } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 
-const permission = (key: string, rangeEnd: string, permType: Permission_Type = Permission_Type.READ): Permission => ({
+const permission = (
+  key: string,
+  rangeEnd: string,
+  permType: Permission_Type = Permission_Type.READ,
+): Permission => ({
   permType,
   key: utf8(key),
   rangeEnd: utf8(rangeEnd),
@@ -42,9 +46,12 @@ describe('permissions', () => {
     ['foo3', 'a', true],
     ['fop', 'foo', false],
     ['zoo', 'zoo', false],
-  ])('reversed or empty, %j to %j, is compared by its ends (as 3.4.23 answers)', (key, end, expected) => {
-    expect(isCovered([permission('foo', 'fop')], 'read', utf8(key), utf8(end))).toBe(expected);
-  });
+  ])(
+    'reversed or empty, %j to %j, is compared by its ends (as 3.4.23 answers)',
+    (key, end, expected) => {
+      expect(isCovered([permission('foo', 'fop')], 'read', utf8(key), utf8(end))).toBe(expected);
+    },
+  );
 });
 
 function enabled(): AuthStore {
@@ -121,6 +128,8 @@ describe('a user without a password', () => {
     store.addRole(ROOT);
     store.grantRole(ROOT, ROOT);
     expect(store.enable()).toBeUndefined();
-    expect(store.checkPassword('bob', 'x')?.message).toContain('password was given for no password user');
+    expect(store.checkPassword('bob', 'x')?.message).toContain(
+      'password was given for no password user',
+    );
   });
 });

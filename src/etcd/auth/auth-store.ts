@@ -32,9 +32,12 @@ interface User {
 }
 
 /** What is stored instead of a password. */
-export const passwordHash = (user: string, password: string): string => toHex(sha256(utf8(`${user}\n${password}`)));
+export const passwordHash = (user: string, password: string): string =>
+  toHex(sha256(utf8(`${user}\n${password}`)));
 
-const NO_PASSWORD_USER = unknownError('auth: authentication failed, password was given for no password user');
+const NO_PASSWORD_USER = unknownError(
+  'auth: authentication failed, password was given for no password user',
+);
 
 const sorted = (names: Iterable<string>): readonly string[] => [...names].sort();
 
@@ -144,7 +147,8 @@ export class AuthStore {
     if (this.#isEnabled && name === ROOT) return ERRORS.InvalidAuthMgmt;
     if (!this.#roles.delete(name)) return ERRORS.RoleNotFound;
     for (const [user, held] of this.#users) {
-      if (held.roles.includes(name)) this.#users.set(user, { ...held, roles: held.roles.filter((r) => r !== name) });
+      if (held.roles.includes(name))
+        this.#users.set(user, { ...held, roles: held.roles.filter((r) => r !== name) });
     }
     return this.#changed();
   }
@@ -191,7 +195,12 @@ export class AuthStore {
   }
 
   /** Why someone may not read or write an interval of keys. @param rangeEnd empty: one key */
-  refuse({ username, revision }: AuthInfo, wanted: 'read' | 'write', key: Bytes, rangeEnd: Bytes): AuthOutcome {
+  refuse(
+    { username, revision }: AuthInfo,
+    wanted: 'read' | 'write',
+    key: Bytes,
+    rangeEnd: Bytes,
+  ): AuthOutcome {
     if (!this.#isEnabled) return undefined;
     if (revision === 0) return ERRORS.UserEmpty;
     if (revision < this.#revision) return ERRORS.AuthOldRevision;
@@ -224,7 +233,11 @@ export class AuthStore {
       const name = r.text();
       const hash = r.text();
       const noPassword = r.bool();
-      store.#users.set(name, { hash, noPassword, roles: Array.from({ length: r.varint() }, () => r.text()) });
+      store.#users.set(name, {
+        hash,
+        noPassword,
+        roles: Array.from({ length: r.varint() }, () => r.text()),
+      });
     }
     for (let n = r.varint(); n > 0; n--) {
       const name = r.text();
@@ -237,7 +250,10 @@ export class AuthStore {
   }
 }
 
-const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => (a < b ? -1 : 1);
+const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
+  a < b ? -1 : 1;
 
-const isSameRange = (a: Pick<PermissionMessage, 'key' | 'rangeEnd'>, b: Pick<PermissionMessage, 'key' | 'rangeEnd'>): boolean =>
-  equalBytes(a.key, b.key) && equalBytes(a.rangeEnd, b.rangeEnd);
+const isSameRange = (
+  a: Pick<PermissionMessage, 'key' | 'rangeEnd'>,
+  b: Pick<PermissionMessage, 'key' | 'rangeEnd'>,
+): boolean => equalBytes(a.key, b.key) && equalBytes(a.rangeEnd, b.rangeEnd);

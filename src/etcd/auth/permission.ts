@@ -41,13 +41,20 @@ function isOverlapping(a: Interval, b: Interval): boolean {
 
 /** Whether a permission is for any keys at all; 3.5 refuses others. */
 export const isPermissionRange = (key: Bytes, rangeEnd: Bytes): boolean =>
-  key.length > 0 && (rangeEnd.length === 0 || isFromKey(rangeEnd) || compareBytes(key, rangeEnd) < 0);
+  key.length > 0 &&
+  (rangeEnd.length === 0 || isFromKey(rangeEnd) || compareBytes(key, rangeEnd) < 0);
 
 const allows = (granted: Permission_Type, wanted: 'read' | 'write'): boolean =>
-  granted === Permission_Type.READWRITE || granted === (wanted === 'read' ? Permission_Type.READ : Permission_Type.WRITE);
+  granted === Permission_Type.READWRITE ||
+  granted === (wanted === 'read' ? Permission_Type.READ : Permission_Type.WRITE);
 
 /** @param rangeEnd empty: the key alone; one zero byte: all keys from it on */
-export function isCovered(permissions: readonly Permission[], wanted: 'read' | 'write', key: Bytes, rangeEnd: Bytes): boolean {
+export function isCovered(
+  permissions: readonly Permission[],
+  wanted: 'read' | 'write',
+  key: Bytes,
+  rangeEnd: Bytes,
+): boolean {
   const asked = intervalOf(key, rangeEnd);
   const touching = permissions
     .filter((p) => allows(p.permType, wanted))

@@ -26,7 +26,8 @@ export class Tokens {
   }
 
   issue(token: string, user: string, now: SimTime): void {
-    for (const [old, { expiresAt }] of this.#tokens) if (expiresAt <= now || this.#tokens.size >= TOKENS_MAX) this.#tokens.delete(old);
+    for (const [old, { expiresAt }] of this.#tokens)
+      if (expiresAt <= now || this.#tokens.size >= TOKENS_MAX) this.#tokens.delete(old);
     this.#tokens.set(token, { user, expiresAt: simTime(now + this.#ttlMicros) });
   }
 
@@ -40,12 +41,14 @@ export class Tokens {
 
   /** Forgets a user's tokens; all of them without a name. */
   forget(user?: string): void {
-    for (const [token, known] of this.#tokens) if (user === undefined || known.user === user) this.#tokens.delete(token);
+    for (const [token, known] of this.#tokens)
+      if (user === undefined || known.user === user) this.#tokens.delete(token);
   }
 
   save(w: Writer): void {
     w.varint(this.#tokens.size);
-    for (const [token, { user, expiresAt }] of this.#tokens) w.text(token).text(user).varint(expiresAt);
+    for (const [token, { user, expiresAt }] of this.#tokens)
+      w.text(token).text(user).varint(expiresAt);
   }
 
   /** @throws DecodeError */

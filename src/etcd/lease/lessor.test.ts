@@ -12,9 +12,13 @@ const B = leaseId(20n);
 describe('a lessor', () => {
   it('raises a TTL to one and a half elections, and refuses what etcd refuses', () => {
     const lessor = new Lessor(SECOND);
-    for (const [i, ttl] of [-1n, 0n, 1n].entries()) expect(lessor.grant(leaseId(BigInt(i + 1)), ttl, at(0))).toEqual({ ok: true, ttl: 2n });
+    for (const [i, ttl] of [-1n, 0n, 1n].entries())
+      expect(lessor.grant(leaseId(BigInt(i + 1)), ttl, at(0))).toEqual({ ok: true, ttl: 2n });
     expect(lessor.grant(leaseId(1n), 5n, at(0))).toEqual({ ok: false, error: 'exists' });
-    expect(lessor.grant(A, LEASE_TTL_MAX_SECONDS + 1n, at(0))).toEqual({ ok: false, error: 'ttl-too-large' });
+    expect(lessor.grant(A, LEASE_TTL_MAX_SECONDS + 1n, at(0))).toEqual({
+      ok: false,
+      error: 'ttl-too-large',
+    });
     expect(lessor.grant(leaseId(0n), 5n, at(0))).toEqual({ ok: false, error: 'not-found' });
   });
 

@@ -108,7 +108,9 @@ export class Lessor {
 
   /** All leases; those that expire first come first, then by id. */
   list(): readonly LeaseView[] {
-    const sorted = [...this.#leases.values()].sort((a, b) => (a.expiresAt ?? 0) - (b.expiresAt ?? 0) || byId(a, b));
+    const sorted = [...this.#leases.values()].sort(
+      (a, b) => (a.expiresAt ?? 0) - (b.expiresAt ?? 0) || byId(a, b),
+    );
     return sorted.map((lease) => viewOf(lease, this.#checkpoints === 'persisted'));
   }
 
@@ -155,7 +157,11 @@ export class Lessor {
   promote(now: SimTime, extendMicros: number): void {
     this.#isPrimary = true;
     for (const lease of this.#leases.values()) {
-      lease.expiresAt = this.#expiry(lease.remaining > 0n ? lease.remaining : lease.ttl, now, extendMicros);
+      lease.expiresAt = this.#expiry(
+        lease.remaining > 0n ? lease.remaining : lease.ttl,
+        now,
+        extendMicros,
+      );
       this.#scheduleCheckpoint(lease, now);
       lease.revokedAt = undefined;
     }
@@ -176,7 +182,8 @@ export class Lessor {
    */
   renew(id: LeaseId, now: SimTime): bigint | undefined {
     const lease = this.#leases.get(id);
-    if (lease === undefined || lease.expiresAt === undefined || lease.expiresAt <= now) return undefined;
+    if (lease === undefined || lease.expiresAt === undefined || lease.expiresAt <= now)
+      return undefined;
     lease.expiresAt = this.#expiry(lease.ttl, now, 0);
     return lease.ttl;
   }
@@ -184,7 +191,8 @@ export class Lessor {
   /** Whether a renewal of a lease has to go through the log first: a checkpoint would take back what it gains. */
   mustClearCheckpoint(id: LeaseId, now: SimTime): boolean {
     const lease = this.#leases.get(id);
-    if (this.#checkpoints === 'off' || lease?.expiresAt === undefined || lease.expiresAt <= now) return false;
+    if (this.#checkpoints === 'off' || lease?.expiresAt === undefined || lease.expiresAt <= now)
+      return false;
     return lease.remaining > 0n;
   }
 
@@ -216,7 +224,8 @@ export class Lessor {
 
   /** What was not stored with the leases is gone: this member has been restarted. */
   forgetUnstored(): void {
-    if (this.#checkpoints !== 'persisted') for (const lease of this.#leases.values()) lease.remaining = 0n;
+    if (this.#checkpoints !== 'persisted')
+      for (const lease of this.#leases.values()) lease.remaining = 0n;
   }
 
   /** Leases to revoke now, each once until {@link REVOKE_RETRY_MICROS} have passed. */
@@ -235,7 +244,8 @@ export class Lessor {
 
   #scheduleCheckpoint(lease: Lease, now: SimTime): void {
     const left = lease.remaining > 0n ? lease.remaining : lease.ttl;
-    if (this.#checkpoints === 'off' || Number(left) * MICROS_PER_SECOND <= LEASE_CHECKPOINT_MICROS) return;
+    if (this.#checkpoints === 'off' || Number(left) * MICROS_PER_SECOND <= LEASE_CHECKPOINT_MICROS)
+      return;
     lease.checkpointAt = simTime(now + LEASE_CHECKPOINT_MICROS);
   }
 
@@ -245,16 +255,21 @@ export class Lessor {
 
   /** @param what `replicated`: what all members share; `all`: the clock's part too, for checkpoints */
   save(w: Writer, what: 'replicated' | 'all'): void {
-    const leases = what === 'all' ? [...this.#leases.values()] : [...this.#leases.values()].sort(byId);
+    const leases =
+      what === 'all' ? [...this.#leases.values()] : [...this.#leases.values()].sort(byId);
     w.bool(what === 'all')
       .bool(what === 'all' && this.#isPrimary)
       .varint(leases.length);
     for (const lease of leases) {
       const remaining = what === 'all' || this.#checkpoints === 'persisted' ? lease.remaining : 0n;
-      w.u64(lease.id).u64(BigInt.asUintN(64, lease.ttl)).u64(BigInt.asUintN(64, remaining)).varint(lease.keys.size);
+      w.u64(lease.id)
+        .u64(BigInt.asUintN(64, lease.ttl))
+        .u64(BigInt.asUintN(64, remaining))
+        .varint(lease.keys.size);
       for (const key of what === 'all' ? lease.keys.values() : viewOf(lease).keys) w.bytes(key);
       if (what !== 'all') continue;
-      for (const time of [lease.expiresAt, lease.revokedAt, lease.checkpointAt]) w.varint((time ?? -1) + 1);
+      for (const time of [lease.expiresAt, lease.revokedAt, lease.checkpointAt])
+        w.varint((time ?? -1) + 1);
     }
   }
 

@@ -8,7 +8,12 @@ import { compactedError, futureRevisionError, type MvccError } from '#etcd/mvcc/
 import { Writer } from '#base/codec.ts';
 import { setPair } from '#etcd/mvcc/keys/key-value-codec.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
-import { FRESH_HASH, type CompactionHash, type PendingCompaction, type StoreState } from '#etcd/mvcc/store-state.ts';
+import {
+  FRESH_HASH,
+  type CompactionHash,
+  type PendingCompaction,
+  type StoreState,
+} from '#etcd/mvcc/store-state.ts';
 
 /** Stored changes looked at in one step of the physical pass (etcd's CompactionBatchLimit). */
 export const COMPACTION_BATCH = 1000;
@@ -62,7 +67,10 @@ export function compactStep(
     state.size.removed(gone);
   }
   state.compactionCursor += batch - gone.size;
-  return { hasMore: batch >= limit || state.pendingCompactions.length > 1, finished: batch < limit ? endPass(state, pending) : undefined };
+  return {
+    hasMore: batch >= limit || state.pendingCompactions.length > 1,
+    finished: batch < limit ? endPass(state, pending) : undefined,
+  };
 }
 
 function endPass(state: StoreState, { revision, follows }: PendingCompaction): FinishedCompaction {
@@ -71,14 +79,23 @@ function endPass(state: StoreState, { revision, follows }: PendingCompaction): F
   state.compactionCursor = 0;
   state.finishedCompactRevision = revision;
   state.compactionHash = FRESH_HASH;
-  return { revision, since, hash: state.profile === '3.4.23' ? undefined : hash.keeps ? hash.kept : hash.all, follows };
+  return {
+    revision,
+    since,
+    hash: state.profile === '3.4.23' ? undefined : hash.keeps ? hash.kept : hash.all,
+    follows,
+  };
 }
 
 /**
  * Goes on with a pass's hash: what the compaction before it has left counts only where this one keeps it, unless this
  * one keeps nothing (hash.go).
  */
-function hashBatch(state: StoreState, changes: readonly StoredRevision[], gone: ReadonlySet<StoredRevision>): CompactionHash {
+function hashBatch(
+  state: StoreState,
+  changes: readonly StoredRevision[],
+  gone: ReadonlySet<StoredRevision>,
+): CompactionHash {
   let { kept, all, keeps } = state.compactionHash;
   const pair = new Writer();
   for (const change of changes) {
@@ -87,7 +104,8 @@ function hashBatch(state: StoreState, changes: readonly StoredRevision[], gone: 
     setPair(pair, change);
     const before = all;
     all = pair.crc(all);
-    if (!isGone || change.modRevision > state.finishedCompactRevision) kept = kept === before ? all : pair.crc(kept);
+    if (!isGone || change.modRevision > state.finishedCompactRevision)
+      kept = kept === before ? all : pair.crc(kept);
   }
   return { kept, all, keeps };
 }

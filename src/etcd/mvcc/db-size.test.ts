@@ -50,7 +50,8 @@ test('small values live inside the root page; a split leaf and its freed pages a
 test('compaction frees pages and does not shrink the file; defragmentation does', () => {
   const bench = new Bench();
   const { store } = bench;
-  for (let i = 0; i < 500; i++) store.put(utf8(`key${String(i).padStart(4, '0')}`), new Uint8Array(256));
+  for (let i = 0; i < 500; i++)
+    store.put(utf8(`key${String(i).padStart(4, '0')}`), new Uint8Array(256));
   bench.commit();
   store.deleteRange(utf8('key'), utf8('kez'));
   bench.commit();
@@ -68,7 +69,8 @@ test('compaction frees pages and does not shrink the file; defragmentation does'
 test('a change that was altered in place counts with its new size', () => {
   const bench = new Bench();
   bench.put('a', 10 * PAGE_BYTES);
-  for (const change of bench.store.changesBetween(2, 2)) bench.store.size.altered(Object.assign(change, { value: utf8('x') }));
+  for (const change of bench.store.changesBetween(2, 2))
+    bench.store.size.altered(Object.assign(change, { value: utf8('x') }));
   bench.store.put(utf8('b'), utf8('y'));
   expect(bench.store.size.commit()).toBe(PAGE_BYTES);
 });

@@ -23,7 +23,9 @@ const FILL_BYTES = PAGE_BYTES * 0.9;
 const MERGE_BELOW_BYTES = PAGE_BYTES / 4;
 /** A bucket of one leaf up to this size lies inside its parent's page. */
 const INLINE_BYTES_MAX = PAGE_BYTES / 4;
-const LEAVES_PER_BRANCH = Math.floor((FILL_BYTES - PAGE_HEADER_BYTES) / (ELEMENT_BYTES + REVISION_BYTES));
+const LEAVES_PER_BRANCH = Math.floor(
+  (FILL_BYTES - PAGE_HEADER_BYTES) / (ELEMENT_BYTES + REVISION_BYTES),
+);
 /** A fresh member's file: two meta pages, the root leaf, a free page and one that the last commit freed. */
 const FRESH_PAGES = 5;
 const NO_PAGES: PageRun = { start: 0, count: 0 };
@@ -45,7 +47,8 @@ const newLeaf = (changes: StoredRevision[], pages = NO_PAGES, dirty = true): Lea
   counted: 0,
 });
 
-const elementSize = (c: StoredRevision): number => ELEMENT_BYTES + REVISION_BYTES + (c.tombstone ? 1 : 0) + keyValueSize(c);
+const elementSize = (c: StoredRevision): number =>
+  ELEMENT_BYTES + REVISION_BYTES + (c.tombstone ? 1 : 0) + keyValueSize(c);
 const pagesFor = (bytes: number): number => Math.ceil(bytes / PAGE_BYTES);
 
 function forgetSize(leaf: Leaf): void {
@@ -54,7 +57,8 @@ function forgetSize(leaf: Leaf): void {
 }
 
 function leafBytes(leaf: Leaf): number {
-  while (leaf.counted < leaf.changes.length) leaf.bytes += elementSize(assertDefined(leaf.changes[leaf.counted++], 'change'));
+  while (leaf.counted < leaf.changes.length)
+    leaf.bytes += elementSize(assertDefined(leaf.changes[leaf.counted++], 'change'));
   return leaf.bytes;
 }
 
@@ -198,7 +202,8 @@ export class DbSize {
     for (const leaf of this.#leaves) {
       if (!leaf.dirty) continue;
       const bytes = leafBytes(leaf);
-      leaf.pages = isAlone && bytes <= INLINE_BYTES_MAX ? NO_PAGES : this.#space.allocate(pagesFor(bytes));
+      leaf.pages =
+        isAlone && bytes <= INLINE_BYTES_MAX ? NO_PAGES : this.#space.allocate(pagesFor(bytes));
       leaf.dirty = false;
     }
   }
@@ -222,7 +227,11 @@ export class DbSize {
     for (const page of this.#branches) w.varint(page.start);
     encodeRuns(w, this.#emptiedPages);
     w.varint(this.#leaves.length);
-    for (const leaf of this.#leaves) w.varint(leaf.changes.length).varint(leaf.pages.start).varint(leaf.pages.count).bool(leaf.dirty);
+    for (const leaf of this.#leaves)
+      w.varint(leaf.changes.length)
+        .varint(leaf.pages.start)
+        .varint(leaf.pages.count)
+        .bool(leaf.dirty);
   }
 
   /** @param changes the stored changes in order, which the leaves divide among themselves */
@@ -239,7 +248,9 @@ export class DbSize {
     let at = 0;
     for (let i = 0; i < leaves; i++) {
       const end = at + r.varint();
-      size.#leaves.push(newLeaf(changes.slice(at, end), { start: r.varint(), count: r.varint() }, r.bool()));
+      size.#leaves.push(
+        newLeaf(changes.slice(at, end), { start: r.varint(), count: r.varint() }, r.bool()),
+      );
       at = end;
     }
     return size;

@@ -8,7 +8,12 @@ import { revision, type Revision } from '#base/brand.ts';
 import { Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
 import { compactedError, futureRevisionError, type MvccError } from '#etcd/mvcc/errors.ts';
-import { encodeBackendKey, encodeKeyValue, encodeRevision, setPair } from '#etcd/mvcc/keys/key-value-codec.ts';
+import {
+  encodeBackendKey,
+  encodeKeyValue,
+  encodeRevision,
+  setPair,
+} from '#etcd/mvcc/keys/key-value-codec.ts';
 import { keyAt } from '#etcd/mvcc/keys/key-index.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
@@ -59,7 +64,13 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
     setPair(pair, c);
     hash = pair.crc(hash);
   }
-  return { type: 'hash', hash, compactRevision, currentRevision: revision(currentRevision), hashRevision: revision(upTo) };
+  return {
+    type: 'hash',
+    hash,
+    compactRevision,
+    currentRevision: revision(currentRevision),
+    hashRevision: revision(upTo),
+  };
 }
 
 /**
@@ -67,10 +78,20 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
  * @param others the buckets that the store does not hold, in any order, empty ones included
  * @param meta more pairs of the `meta` bucket
  */
-export function hashBackend(state: StoreState, others: readonly BackendBucket[], meta: BackendBucket['pairs'] = []): number {
+export function hashBackend(
+  state: StoreState,
+  others: readonly BackendBucket[],
+  meta: BackendBucket['pairs'] = [],
+): number {
   const own: BackendBucket[] = [
-    { name: KEY_BUCKET, pairs: state.log.all().map((c) => ({ key: encodeBackendKey(c), value: encodeKeyValue(c) })) },
-    { name: META_BUCKET, pairs: [...metaPairs(state), ...meta].sort((a, b) => compareBytes(a.key, b.key)) },
+    {
+      name: KEY_BUCKET,
+      pairs: state.log.all().map((c) => ({ key: encodeBackendKey(c), value: encodeKeyValue(c) })),
+    },
+    {
+      name: META_BUCKET,
+      pairs: [...metaPairs(state), ...meta].sort((a, b) => compareBytes(a.key, b.key)),
+    },
   ];
   const buckets = [...own, ...others].map((b) => ({ name: utf8(b.name), pairs: b.pairs }));
   let hash = 0;
@@ -85,7 +106,14 @@ export function hashBackend(state: StoreState, others: readonly BackendBucket[],
 function metaPairs(state: StoreState): { readonly key: Bytes; readonly value: Bytes }[] {
   const pairs: { readonly key: Bytes; readonly value: Bytes }[] = [];
   if (state.finishedCompactRevision >= 0)
-    pairs.push({ key: utf8('finishedCompactRev'), value: encodeRevision(state.finishedCompactRevision, 0) });
-  if (state.compactRevision >= 0) pairs.push({ key: utf8('scheduledCompactRev'), value: encodeRevision(state.compactRevision, 0) });
+    pairs.push({
+      key: utf8('finishedCompactRev'),
+      value: encodeRevision(state.finishedCompactRevision, 0),
+    });
+  if (state.compactRevision >= 0)
+    pairs.push({
+      key: utf8('scheduledCompactRev'),
+      value: encodeRevision(state.compactRevision, 0),
+    });
   return pairs;
 }

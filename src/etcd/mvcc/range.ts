@@ -102,7 +102,9 @@ function shape(all: readonly KeyValue[], r: RangeRequest): KeyValue[] {
   return kvs.sort((a, b) => order * compare(a, b));
 }
 
-const COMPARE: Readonly<Record<'key' | 'version' | 'create' | 'mod' | 'value', (a: KeyValue, b: KeyValue) => number>> = {
+const COMPARE: Readonly<
+  Record<'key' | 'version' | 'create' | 'mod' | 'value', (a: KeyValue, b: KeyValue) => number>
+> = {
   key: (a, b) => compareBytes(a.key, b.key),
   version: (a, b) => a.version - b.version,
   create: (a, b) => a.createRevision - b.createRevision,

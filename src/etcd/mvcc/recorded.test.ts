@@ -84,9 +84,16 @@ interface Answer {
 }
 
 const ORDERS = { NONE: 'none', ASCEND: 'ascend', DESCEND: 'descend' } as const;
-const TARGETS = { KEY: 'key', VERSION: 'version', CREATE: 'create', MOD: 'mod', VALUE: 'value' } as const;
+const TARGETS = {
+  KEY: 'key',
+  VERSION: 'version',
+  CREATE: 'create',
+  MOD: 'mod',
+  VALUE: 'value',
+} as const;
 
-const bytes = (base64: string | undefined): Bytes => (base64 === undefined ? EMPTY_BYTES : new Uint8Array(Buffer.from(base64, 'base64')));
+const bytes = (base64: string | undefined): Bytes =>
+  base64 === undefined ? EMPTY_BYTES : new Uint8Array(Buffer.from(base64, 'base64'));
 const base64 = (b: Bytes): string => Buffer.from(b).toString('base64');
 
 const rangeRequest = (r: Req): RangeRequest => ({
@@ -133,14 +140,16 @@ class Replay {
     else if (path === '/v3/kv/compaction') {
       expect(this.store.compact(Number(req.revision)).type).toBe('scheduled');
       this.store.finishCompaction();
-    } else if (path === '/v3/maintenance/hash') expect(this.store.hashBackend(this.#otherBuckets())).toBe(resp.hash);
+    } else if (path === '/v3/maintenance/hash')
+      expect(this.store.hashBackend(this.#otherBuckets())).toBe(resp.hash);
     else if (path.startsWith('/v3/kv/')) {
       const txn = this.store.writeTxn();
       if (path === '/v3/kv/txn') this.#txn(txn, req, resp);
       else this.#op(txn, path.slice('/v3/kv/'.length), req, resp);
       txn.end();
     }
-    if (resp.header !== undefined) expect(String(this.store.currentRevision)).toBe(resp.header.revision);
+    if (resp.header !== undefined)
+      expect(String(this.store.currentRevision)).toBe(resp.header.revision);
   }
 
   #txn(txn: WriteTxn, req: Req, resp: Resp): void {
@@ -148,9 +157,12 @@ class Replay {
     for (const [i, op] of branch.entries()) {
       const answer: Answer = resp.responses?.[i] ?? {};
       if (op.request_txn !== undefined) this.#txn(txn, op.request_txn, answer.response_txn ?? {});
-      if (op.request_put !== undefined) this.#op(txn, 'put', op.request_put, answer.response_put ?? {});
-      if (op.request_range !== undefined) this.#range((r) => txn.range(r), op.request_range, answer.response_range ?? {});
-      if (op.request_delete_range !== undefined) this.#op(txn, 'deleterange', op.request_delete_range, answer.response_delete_range ?? {});
+      if (op.request_put !== undefined)
+        this.#op(txn, 'put', op.request_put, answer.response_put ?? {});
+      if (op.request_range !== undefined)
+        this.#range((r) => txn.range(r), op.request_range, answer.response_range ?? {});
+      if (op.request_delete_range !== undefined)
+        this.#op(txn, 'deleterange', op.request_delete_range, answer.response_delete_range ?? {});
     }
   }
 
@@ -160,9 +172,12 @@ class Replay {
     if (name === 'put') {
       const old = previous.kvs[0];
       const value = req.ignore_value === true ? (old?.value ?? EMPTY_BYTES) : bytes(req.value);
-      const lease = req.ignore_lease === true ? (old?.lease ?? leaseId(0n)) : leaseId(BigInt(req.lease ?? 0));
+      const lease =
+        req.ignore_lease === true ? (old?.lease ?? leaseId(0n)) : leaseId(BigInt(req.lease ?? 0));
       txn.put(bytes(req.key), value, lease);
-      expect(req.prev_kv === true && old !== undefined ? keyJson(old) : undefined).toEqual(resp.prev_kv);
+      expect(req.prev_kv === true && old !== undefined ? keyJson(old) : undefined).toEqual(
+        resp.prev_kv,
+      );
       return;
     }
     const deleted = txn.deleteRange(bytes(req.key), bytes(req.range_end));
@@ -227,7 +242,12 @@ for (const file of files) {
     const replay = new Replay();
     for (const line of readFileSync(new URL(file, FOLDER), 'utf8').split('\n')) {
       if (line === '') continue;
-      const { path, req, status, resp } = JSON.parse(line) as { path: string; req: Req; status: number; resp: Resp };
+      const { path, req, status, resp } = JSON.parse(line) as {
+        path: string;
+        req: Req;
+        status: number;
+        resp: Resp;
+      };
       if (status === 200 || path === '/v3/kv/range') replay.play(path, req, resp);
     }
   });
@@ -237,10 +257,16 @@ test('a range inside a transaction sees the puts before it', () => {
   const replay = new Replay();
   const put = { request_put: { key: 'YQ==', value: 'MQ==' } };
   const range = { request_range: { key: 'YQ==' } };
-  const kvs = [{ key: 'YQ==', create_revision: '2', mod_revision: '2', version: '1', value: 'MQ==' }];
+  const kvs = [
+    { key: 'YQ==', create_revision: '2', mod_revision: '2', version: '1', value: 'MQ==' },
+  ];
   replay.play(
     '/v3/kv/txn',
     { success: [put, range] },
-    { succeeded: true, header: { revision: '2' }, responses: [{ response_put: {} }, { response_range: { kvs, count: '1' } }] },
+    {
+      succeeded: true,
+      header: { revision: '2' },
+      responses: [{ response_put: {} }, { response_range: { kvs, count: '1' } }],
+    },
   );
 });

@@ -14,7 +14,12 @@ import { KeyIndex } from '#etcd/mvcc/keys/key-index.ts';
 import type { LeaseLinks, StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import { RevisionLog } from '#etcd/mvcc/keys/revision-log.ts';
 import type { MvccStore } from '#etcd/mvcc/store.ts';
-import { NO_LEASES, type MvccProfile, type PendingCompaction, type StoreState } from '#etcd/mvcc/store-state.ts';
+import {
+  NO_LEASES,
+  type MvccProfile,
+  type PendingCompaction,
+  type StoreState,
+} from '#etcd/mvcc/store-state.ts';
 
 const FORMAT = 1;
 /** With most changes in blocks beside it: only in checkpoints. */
@@ -24,7 +29,12 @@ const PROFILES: readonly MvccProfile[] = ['3.4.23', '3.5'];
 const FLAG = { tombstone: 1, lease: 4 } as const;
 
 /** A value changes hands as it is: it shares memory with the block that it came in. */
-const CHANGES = new BlockCodec<StoredRevision>(32, (change) => change.modRevision, writeChange, readChange);
+const CHANGES = new BlockCodec<StoredRevision>(
+  32,
+  (change) => change.modRevision,
+  writeChange,
+  readChange,
+);
 
 /**
  * Everything of the store but its watchers and lease links. No write transaction may be open.
@@ -62,10 +72,15 @@ export function encodeStore(store: MvccStore, blocks?: Bytes[]): Bytes {
  * @param leases who is told about keys and leases from now on; the keys that hang on leases now are `leasedKeys()`
  * @throws DecodeError
  */
-export function decodeStore(bytes: Bytes, leases: LeaseLinks = NO_LEASES, blocks?: BlockSource): StoreState {
+export function decodeStore(
+  bytes: Bytes,
+  leases: LeaseLinks = NO_LEASES,
+  blocks?: BlockSource,
+): StoreState {
   const r = new Reader(bytes);
   const format = r.u8();
-  if (format !== (blocks === undefined ? FORMAT : FORMAT_BLOCKS)) throw new DecodeError(`store: format ${format}, expected ${FORMAT}`);
+  if (format !== (blocks === undefined ? FORMAT : FORMAT_BLOCKS))
+    throw new DecodeError(`store: format ${format}, expected ${FORMAT}`);
   const profileNumber = r.u8();
   const profile = PROFILES[profileNumber];
   if (profile === undefined) throw new DecodeError(`store: unknown profile ${profileNumber}`);
@@ -74,7 +89,8 @@ export function decodeStore(bytes: Bytes, leases: LeaseLinks = NO_LEASES, blocks
   const finishedCompactRevision = r.varint() - 1;
   const compactionCursor = r.varint();
   const pendingCompactions: PendingCompaction[] = [];
-  for (let n = r.varint(); n > 0; n--) pendingCompactions.push({ revision: r.varint(), follows: r.bool() });
+  for (let n = r.varint(); n > 0; n--)
+    pendingCompactions.push({ revision: r.varint(), follows: r.bool() });
   const compactionHash = { kept: r.u32(), all: r.u32(), keeps: r.bool() };
   const log = new RevisionLog();
   const index = new KeyIndex();
@@ -82,7 +98,8 @@ export function decodeStore(bytes: Bytes, leases: LeaseLinks = NO_LEASES, blocks
     log.append(change);
     index.append(keyOf(change), change);
   };
-  for (const block of blocks?.take(r.varint()) ?? []) for (const change of CHANGES.read(block)) add(change);
+  for (const block of blocks?.take(r.varint()) ?? [])
+    for (const change of CHANGES.read(block)) add(change);
   for (let n = r.varint(); n > 0; n--) add(readChange(r));
   const size = DbSize.decode(r, log.all());
   if (!r.done) throw new DecodeError(`store: ${bytes.length - r.offset} bytes after its end`);

@@ -14,7 +14,13 @@ import { hashBackend, hashKv, type BackendBucket, type HashKvResult } from '#etc
 import { keyAt, type KeyHistory } from '#etcd/mvcc/keys/key-index.ts';
 import { rangeOf, type RangeRequest, type RangeResult } from '#etcd/mvcc/range.ts';
 import type { KeyValue, LeaseLinks, StoredRevision } from '#etcd/mvcc/keys/record.ts';
-import { FRESH_HASH, freshState, NO_LEASES, type MvccProfile, type StoreState } from '#etcd/mvcc/store-state.ts';
+import {
+  FRESH_HASH,
+  freshState,
+  NO_LEASES,
+  type MvccProfile,
+  type StoreState,
+} from '#etcd/mvcc/store-state.ts';
 import { WriteTxn, type Committed } from '#etcd/mvcc/write-txn.ts';
 
 export interface MvccOptions {
@@ -117,7 +123,10 @@ export class MvccStore {
   /** The process that was at a compaction has ended: what is left of it is done anew, and no hash stands for it. */
   interruptCompactions(): void {
     const state = this.#state;
-    state.pendingCompactions = state.pendingCompactions.map(({ revision: at }) => ({ revision: at, follows: false }));
+    state.pendingCompactions = state.pendingCompactions.map(({ revision: at }) => ({
+      revision: at,
+      follows: false,
+    }));
     state.compactionCursor = 0;
     state.compactionHash = FRESH_HASH;
   }

@@ -4,7 +4,12 @@ import type { MessageType } from '#etcd/raft/message.ts';
 import type { NodeId } from '#base/brand.ts';
 
 /** Why a proposal was not taken. None of it was appended anywhere: it may be proposed again. */
-export type ProposalDropReason = 'no-leader' | 'forwarding-disabled' | 'not-in-configuration' | 'transfer-in-progress' | 'uncommitted-size';
+export type ProposalDropReason =
+  | 'no-leader'
+  | 'forwarding-disabled'
+  | 'not-in-configuration'
+  | 'transfer-in-progress'
+  | 'uncommitted-size';
 
 export type RaftError =
   | { readonly type: 'proposal-dropped'; readonly reason: ProposalDropReason }
@@ -48,9 +53,17 @@ export function raftErrorText(error: RaftError): string {
 /** What a step gives back: nothing, or why it was refused. */
 export type StepResult = RaftError | undefined;
 
-export const dropped = (reason: ProposalDropReason): RaftError => ({ type: 'proposal-dropped', reason });
+export const dropped = (reason: ProposalDropReason): RaftError => ({
+  type: 'proposal-dropped',
+  reason,
+});
 
-export const malformed = (message: MessageType, what: string, expected: number, actual: number): RaftError => ({
+export const malformed = (
+  message: MessageType,
+  what: string,
+  expected: number,
+  actual: number,
+): RaftError => ({
   type: 'malformed-message',
   message,
   what,

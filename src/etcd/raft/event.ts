@@ -19,10 +19,27 @@ export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR' | 'none';
 
 const VOTE = ['MsgVote', 'MsgPreVote'] as const;
 const VOTE_RESPONSE = ['MsgVoteResp', 'MsgPreVoteResp'] as const;
-const BALLOT = { logTerm: 'n', index: 'n', vote: 'id', message: VOTE, peer: 'id', peerLogTerm: 'n', peerIndex: 'n', term: 'n' } as const;
+const BALLOT = {
+  logTerm: 'n',
+  index: 'n',
+  vote: 'id',
+  message: VOTE,
+  peer: 'id',
+  peerLogTerm: 'n',
+  peerIndex: 'n',
+  term: 'n',
+} as const;
 
 /** How a field is written. */
-export type FieldSpec = 'id' | 'n' | 'f' | 'ids' | 'config' | 'progress' | 'change' | readonly string[];
+export type FieldSpec =
+  | 'id'
+  | 'n'
+  | 'f'
+  | 'ids'
+  | 'config'
+  | 'progress'
+  | 'change'
+  | readonly string[];
 interface EventSpec {
   readonly id: number;
   readonly level: LogLevel;
@@ -52,26 +69,62 @@ export const RAFT_EVENTS = {
   'became-candidate': { id: 3, level: 'INFO', fields: { term: 'n' } },
   'became-pre-candidate': { id: 4, level: 'INFO', fields: { term: 'n' } },
   'became-leader': { id: 5, level: 'INFO', fields: { term: 'n' } },
-  'raft-started': { id: 6, level: 'INFO', fields: { peers: 'ids', term: 'n', commit: 'n', applied: 'n', lastIndex: 'n', lastTerm: 'n' } },
+  'raft-started': {
+    id: 6,
+    level: 'INFO',
+    fields: { peers: 'ids', term: 'n', commit: 'n', applied: 'n', lastIndex: 'n', lastTerm: 'n' },
+  },
   /** `ticks`: how long nothing was heard, for the reason `timeout`. */
-  'election-started': { id: 7, level: 'INFO', fields: { term: 'n', reason: ['timeout', 'asked', 'transfer'], ticks: 'n' } },
-  'vote-requested': { id: 8, level: 'INFO', fields: { message: VOTE, peer: 'id', logTerm: 'n', index: 'n', term: 'n' } },
-  'vote-received': { id: 9, level: 'INFO', fields: { message: VOTE_RESPONSE, peer: 'id', rejected: 'f', term: 'n' } },
+  'election-started': {
+    id: 7,
+    level: 'INFO',
+    fields: { term: 'n', reason: ['timeout', 'asked', 'transfer'], ticks: 'n' },
+  },
+  'vote-requested': {
+    id: 8,
+    level: 'INFO',
+    fields: { message: VOTE, peer: 'id', logTerm: 'n', index: 'n', term: 'n' },
+  },
+  'vote-received': {
+    id: 9,
+    level: 'INFO',
+    fields: { message: VOTE_RESPONSE, peer: 'id', rejected: 'f', term: 'n' },
+  },
   'votes-counted': {
     id: 10,
     level: 'INFO',
-    fields: { message: VOTE_RESPONSE, granted: 'n', rejected: 'n', result: ['pending', 'lost', 'won'] },
+    fields: {
+      message: VOTE_RESPONSE,
+      granted: 'n',
+      rejected: 'n',
+      result: ['pending', 'lost', 'won'],
+    },
   },
-  'higher-term-received': { id: 11, level: 'INFO', fields: { term: 'n', message: MESSAGE_TYPES, peer: 'id', messageTerm: 'n' } },
-  'lower-term-ignored': { id: 12, level: 'INFO', fields: { term: 'n', message: MESSAGE_TYPES, peer: 'id', messageTerm: 'n' } },
+  'higher-term-received': {
+    id: 11,
+    level: 'INFO',
+    fields: { term: 'n', message: MESSAGE_TYPES, peer: 'id', messageTerm: 'n' },
+  },
+  'lower-term-ignored': {
+    id: 12,
+    level: 'INFO',
+    fields: { term: 'n', message: MESSAGE_TYPES, peer: 'id', messageTerm: 'n' },
+  },
   'lower-term-append-ignored': { id: 13, level: 'INFO', fields: { term: 'n', messageTerm: 'n' } },
   'vote-cast': { id: 14, level: 'INFO', fields: BALLOT },
   'vote-rejected': {
     id: 15,
     level: 'INFO',
-    fields: { ...BALLOT, reason: ['voted-for-other', 'follows-a-leader', 'log-not-up-to-date', 'lower-term'] },
+    fields: {
+      ...BALLOT,
+      reason: ['voted-for-other', 'follows-a-leader', 'log-not-up-to-date', 'lower-term'],
+    },
   },
-  'vote-ignored-in-lease': { id: 16, level: 'INFO', fields: { ...BALLOT, lead: 'id', remainingTicks: 'n' } },
+  'vote-ignored-in-lease': {
+    id: 16,
+    level: 'INFO',
+    fields: { ...BALLOT, lead: 'id', remainingTicks: 'n' },
+  },
   'proposal-dropped-without-leader': { id: 17, level: 'INFO', fields: { term: 'n' } },
   'conf-change-ignored': {
     id: 18,
@@ -108,32 +161,63 @@ export const RAFT_EVENTS = {
     level: 'INFO',
     fields: { commit: 'n', lastIndex: 'n', lastTerm: 'n', index: 'n', snapshotTerm: 'n' },
   },
-  'snapshot-restored': { id: 26, level: 'INFO', fields: { commit: 'n', index: 'n', snapshotTerm: 'n' } },
-  'conflict-found': { id: 27, level: 'INFO', fields: { index: 'n', existingTerm: 'n', conflictingTerm: 'n' } },
+  'snapshot-restored': {
+    id: 26,
+    level: 'INFO',
+    fields: { commit: 'n', index: 'n', snapshotTerm: 'n' },
+  },
+  'conflict-found': {
+    id: 27,
+    level: 'INFO',
+    fields: { index: 'n', existingTerm: 'n', conflictingTerm: 'n' },
+  },
   'unstable-replaced': { id: 28, level: 'INFO', fields: { index: 'n' } },
   'unstable-truncated': { id: 29, level: 'INFO', fields: { index: 'n' } },
   'stable-entry-missing': { id: 30, level: 'INFO', fields: { index: 'n' } },
   'stable-entry-in-snapshot': { id: 31, level: 'INFO', fields: { index: 'n' } },
-  'stable-entry-mismatched': { id: 32, level: 'INFO', fields: { index: 'n', term: 'n', unstableTerm: 'n' } },
-  unpromotable: { id: 33, level: 'WARN', fields: { reason: ['not-in-configuration', 'learner', 'snapshot-pending'] } },
+  'stable-entry-mismatched': {
+    id: 32,
+    level: 'INFO',
+    fields: { index: 'n', term: 'n', unstableTerm: 'n' },
+  },
+  unpromotable: {
+    id: 33,
+    level: 'WARN',
+    fields: { reason: ['not-in-configuration', 'learner', 'snapshot-pending'] },
+  },
   'quorum-not-active': { id: 34, level: 'WARN', fields: { active: 'ids' } },
   'append-rejected': {
     id: 35,
     level: 'DEBUG',
     fields: { ownTerm: 'n', index: 'n', logTerm: 'n', peer: 'id', hint: 'n', hintTerm: 'n' },
   },
-  'append-rejection-received': { id: 36, level: 'DEBUG', fields: { peer: 'id', hint: 'n', hintTerm: 'n', index: 'n' } },
+  'append-rejection-received': {
+    id: 36,
+    level: 'DEBUG',
+    fields: { peer: 'id', hint: 'n', hintTerm: 'n', index: 'n' },
+  },
   'progress-decreased': { id: 37, level: 'DEBUG', fields: { peer: 'id', progress: 'progress' } },
   'snapshot-sent': {
     id: 38,
     level: 'DEBUG',
-    fields: { firstIndex: 'n', commit: 'n', index: 'n', snapshotTerm: 'n', peer: 'id', progress: 'progress' },
+    fields: {
+      firstIndex: 'n',
+      commit: 'n',
+      index: 'n',
+      snapshotTerm: 'n',
+      peer: 'id',
+      progress: 'progress',
+    },
   },
   'replication-paused': { id: 39, level: 'DEBUG', fields: { peer: 'id', progress: 'progress' } },
   'replication-resumed': { id: 40, level: 'DEBUG', fields: { peer: 'id', progress: 'progress' } },
   'peer-unreachable': { id: 41, level: 'DEBUG', fields: { peer: 'id', progress: 'progress' } },
   'forget-leader-ignored': { id: 42, level: 'ERROR', fields: {} },
-  'snapshot-ignored': { id: 43, level: 'INFO', fields: { commit: 'n', index: 'n', snapshotTerm: 'n' } },
+  'snapshot-ignored': {
+    id: 43,
+    level: 'INFO',
+    fields: { commit: 'n', index: 'n', snapshotTerm: 'n' },
+  },
   'snapshot-fast-forwarded': {
     id: 44,
     level: 'INFO',
@@ -148,14 +232,26 @@ export const RAFT_EVENTS = {
   'proposal-dropped-by-transfer': { id: 51, level: 'DEBUG', fields: { term: 'n', peer: 'id' } },
   'transfer-to-self': { id: 52, level: 'DEBUG', fields: {} },
   'transfer-to-learner': { id: 53, level: 'DEBUG', fields: { peer: 'id' } },
-  'timeout-now-ignored': { id: 54, level: 'DEBUG', fields: { term: 'n', role: ['pre-candidate', 'candidate'], peer: 'id' } },
+  'timeout-now-ignored': {
+    id: 54,
+    level: 'DEBUG',
+    fields: { term: 'n', role: ['pre-candidate', 'candidate'], peer: 'id' },
+  },
   'progress-missing': { id: 55, level: 'DEBUG', fields: { peer: 'id' } },
   'campaign-ignored-by-leader': { id: 56, level: 'DEBUG', fields: {} },
   'snapshot-not-sent-to-inactive': { id: 57, level: 'DEBUG', fields: { peer: 'id' } },
   'auto-leave-refused': { id: 58, level: 'DEBUG', fields: { config: 'config' } },
-  'snapshot-reported': { id: 59, level: 'DEBUG', fields: { peer: 'id', failed: 'f', progress: 'progress' } },
+  'snapshot-reported': {
+    id: 59,
+    level: 'DEBUG',
+    fields: { peer: 'id', failed: 'f', progress: 'progress' },
+  },
   'campaign-blocked-by-conf-change': { id: 60, level: 'WARN', fields: { term: 'n' } },
-  'proposal-dropped-by-size': { id: 61, level: 'WARN', fields: { uncommittedBytes: 'n', proposedBytes: 'n' } },
+  'proposal-dropped-by-size': {
+    id: 61,
+    level: 'WARN',
+    fields: { uncommittedBytes: 'n', proposedBytes: 'n' },
+  },
   'snapshot-for-non-follower': { id: 62, level: 'WARN', fields: {} },
   'snapshot-without-self': { id: 63, level: 'WARN', fields: { index: 'n' } },
   'snapshot-unavailable': { id: 64, level: 'DEBUG', fields: { peer: 'id' } },
@@ -166,18 +262,34 @@ export const RAFT_EVENTS = {
   'commit-advanced': {
     id: 101,
     level: 'none',
-    fields: { previous: 'n', index: 'n', reason: ['quorum', 'told-by-leader', 'snapshot'], acks: 'ids' },
+    fields: {
+      previous: 'n',
+      index: 'n',
+      reason: ['quorum', 'told-by-leader', 'snapshot'],
+      acks: 'ids',
+    },
   },
   'leader-found': { id: 102, level: 'none', fields: { leader: 'id', term: 'n' } },
   /** `term` is the last entry's; `proposed` on the leader that took them, false on a follower that received them. */
-  'entries-appended': { id: 103, level: 'none', fields: { first: 'n', last: 'n', term: 'n', proposed: 'f' } },
+  'entries-appended': {
+    id: 103,
+    level: 'none',
+    fields: { first: 'n', last: 'n', term: 'n', proposed: 'f' },
+  },
   'progress-changed': {
     id: 104,
     level: 'none',
     fields: {
       peer: 'id',
       progress: 'progress',
-      reason: ['matched', 'caught-up', 'rejected', 'unreachable', 'snapshot-sent', 'snapshot-reported'],
+      reason: [
+        'matched',
+        'caught-up',
+        'rejected',
+        'unreachable',
+        'snapshot-sent',
+        'snapshot-reported',
+      ],
     },
   },
   'window-full': { id: 105, level: 'none', fields: { peer: 'id', progress: 'progress' } },
@@ -186,7 +298,11 @@ export const RAFT_EVENTS = {
   'read-postponed': { id: 108, level: 'none', fields: { term: 'n' } },
   'transfer-expired': { id: 109, level: 'none', fields: { term: 'n', peer: 'id' } },
   'transfer-target-lost': { id: 110, level: 'none', fields: { term: 'n', peer: 'id' } },
-  'stale-append-answered': { id: 111, level: 'none', fields: { peer: 'id', index: 'n', commit: 'n' } },
+  'stale-append-answered': {
+    id: 111,
+    level: 'none',
+    fields: { peer: 'id', index: 'n', commit: 'n' },
+  },
   'entries-durable': { id: 112, level: 'none', fields: { index: 'n', term: 'n' } },
 } as const satisfies Readonly<Record<string, EventSpec>>;
 
@@ -212,10 +328,14 @@ type ValueOf<F> = F extends 'id'
                 : never;
 
 /** The fields of one type of event. */
-export type RaftEventFields<K extends RaftEventType> = { readonly [F in keyof Events[K]['fields']]: ValueOf<Events[K]['fields'][F]> };
+export type RaftEventFields<K extends RaftEventType> = {
+  readonly [F in keyof Events[K]['fields']]: ValueOf<Events[K]['fields'][F]>;
+};
 
 /** One event, discriminated by `type`. */
-export type RaftEvent = { [K in RaftEventType]: { readonly type: K } & RaftEventFields<K> }[RaftEventType];
+export type RaftEvent = {
+  [K in RaftEventType]: { readonly type: K } & RaftEventFields<K>;
+}[RaftEventType];
 
 /** Receives events as they happen, in order. Must not call back into the core. */
 export type EventSink = (event: RaftEvent) => void;

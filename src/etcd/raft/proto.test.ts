@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { toHex, utf8 } from '#base/bytes.ts';
 import { ProtoReader, ProtoWriter } from '#etcd/raft/proto.ts';
 
-const bytesOf = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+const bytesOf = (hex: string): Uint8Array =>
+  Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 /** A reader that stands at the first field. */
 function readerOf(hex: string): ProtoReader {
   const reader = new ProtoReader(bytesOf(hex));
@@ -49,14 +50,18 @@ describe('words', () => {
   it('are positions in a list', () => {
     expect(readerOf('1001').oneOf(['a', 'b'])).toBe('b');
     expect(() => readerOf('1002').oneOf(['a', 'b'])).toThrow('field 2 has unknown value 2');
-    expect(() => readerOf('10ffffffffffffffffff01').oneOf(['a', 'b'])).toThrow('field 2 has unknown value 18446744073709551615');
+    expect(() => readerOf('10ffffffffffffffffff01').oneOf(['a', 'b'])).toThrow(
+      'field 2 has unknown value 18446744073709551615',
+    );
   });
 });
 
 describe('fields', () => {
   it('are walked in order, and those that are not known are passed over, whatever their kind', () => {
     // 1: varint, 2: eight bytes, 3: bytes, 4: four bytes, 200: varint
-    const reader = new ProtoReader(bytesOf('08ac02' + '110102030405060708' + '1a026162' + '2501020304' + 'c00c01'));
+    const reader = new ProtoReader(
+      bytesOf('08ac02' + '110102030405060708' + '1a026162' + '2501020304' + 'c00c01'),
+    );
     const seen: number[] = [];
     while (reader.next()) {
       seen.push(reader.field);

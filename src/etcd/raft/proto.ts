@@ -53,7 +53,8 @@ export class ProtoReader {
   }
 
   #expect(wire: number): void {
-    if (this.#wire !== wire) throw new DecodeError(`field ${this.#field} has wire type ${this.#wire}, expected ${wire}`);
+    if (this.#wire !== wire)
+      throw new DecodeError(`field ${this.#field} has wire type ${this.#wire}, expected ${wire}`);
   }
 
   uint64(): bigint {
@@ -79,7 +80,8 @@ export class ProtoReader {
   oneOf<T>(names: readonly T[]): T {
     const value = this.uint64();
     const name = value < BigInt(names.length) ? names[Number(value)] : undefined;
-    if (name === undefined) throw new DecodeError(`field ${this.#field} has unknown value ${value}`);
+    if (name === undefined)
+      throw new DecodeError(`field ${this.#field} has unknown value ${value}`);
     return name;
   }
 

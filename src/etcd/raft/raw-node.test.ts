@@ -36,7 +36,9 @@ describe('a single voter', () => {
     const types: string[] = [];
     while (lone.node.hasReady()) {
       const ready = lone.node.ready();
-      types.push(`${ready.softState?.role ?? '-'} ${ready.entries.length} ${ready.committedEntries.length} ${ready.mustSync}`);
+      types.push(
+        `${ready.softState?.role ?? '-'} ${ready.entries.length} ${ready.committedEntries.length} ${ready.mustSync}`,
+      );
       if (ready.hardState !== undefined) lone.storage.setHardState(ready.hardState);
       lone.storage.append(ready.entries);
       lone.node.advance();
@@ -84,20 +86,30 @@ describe('a Ready', () => {
   it('of a vote in the term at hand must be flushed: it may not be forgotten', () => {
     const lone = new TestNode({ log: [1], term: 2 });
     lone.node.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1));
-    expect(lone.node.ready()).toMatchObject({ mustSync: true, hardState: { term: 2, vote: id(3) }, entries: [] });
+    expect(lone.node.ready()).toMatchObject({
+      mustSync: true,
+      hardState: { term: 2, vote: id(3) },
+      entries: [],
+    });
   });
 
   it('of a term without a vote must be flushed, too', () => {
     const lone = new TestNode({ log: [1], term: 2 });
     lone.node.step(msgHeartbeat({ from: 3, term: 3 }));
-    expect(lone.node.ready()).toMatchObject({ mustSync: true, hardState: { term: 3, vote: NO_NODE }, entries: [] });
+    expect(lone.node.ready()).toMatchObject({
+      mustSync: true,
+      hardState: { term: 3, vote: NO_NODE },
+      entries: [],
+    });
   });
 
   it('of entries from an earlier term is told as done with their term', () => {
     const lone = new TestNode({ log: [1], term: 5 });
     lone.step(msgApp({ from: 2, term: 5 }, 1, 1, entriesOf(2, [3, 4])));
     expect(lone.node.state().core.log.unstable.entries).toEqual([]);
-    expect(lone.eventsOf('entries-durable')).toEqual([{ type: 'entries-durable', index: 3, term: 4 }]);
+    expect(lone.eventsOf('entries-durable')).toEqual([
+      { type: 'entries-durable', index: 3, term: 4 },
+    ]);
   });
 
   it('can be looked at without being taken', () => {
@@ -109,7 +121,8 @@ describe('a Ready', () => {
 });
 
 describe('asynchronous storage', () => {
-  const start = (): TestNode => new TestNode({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
+  const start = (): TestNode =>
+    new TestNode({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
 
   it('gives the work to threads, with what to answer when it is done', () => {
     const lone = start();
@@ -117,7 +130,12 @@ describe('asynchronous storage', () => {
     const first = lone.node.ready();
     expect(first.messages).toHaveLength(1);
     const [work] = first.messages;
-    expect(work).toMatchObject({ type: 'MsgStorageAppend', to: APPEND_THREAD, entries: entriesOf(2, [1]), hardState: { commit: 2 } });
+    expect(work).toMatchObject({
+      type: 'MsgStorageAppend',
+      to: APPEND_THREAD,
+      entries: entriesOf(2, [1]),
+      hardState: { commit: 2 },
+    });
     if (work?.type !== 'MsgStorageAppend') throw new Error('work');
     expect(work.responses.map(({ type, to }) => [type, to])).toEqual([
       ['MsgAppResp', id(2)],
@@ -127,7 +145,11 @@ describe('asynchronous storage', () => {
     lone.storage.append(work.entries);
     for (const response of work.responses) if (response.to === id(1)) lone.node.step(response);
     const [apply] = lone.node.ready().messages;
-    expect(apply).toMatchObject({ type: 'MsgStorageApply', to: APPLY_THREAD, entries: entriesOf(2, [1]) });
+    expect(apply).toMatchObject({
+      type: 'MsgStorageApply',
+      to: APPLY_THREAD,
+      entries: entriesOf(2, [1]),
+    });
     if (apply?.type !== 'MsgStorageApply') throw new Error('work');
     for (const response of apply.responses) lone.node.step(response);
     expect(lone.status.applied).toBe(2);
@@ -140,13 +162,24 @@ describe('asynchronous storage', () => {
     lone.node.step(msgVote('MsgPreVote', { from: 2, term: 2 }, 1, 1));
     const { messages } = lone.node.ready();
     expect(messages).toMatchObject([
-      { type: 'MsgStorageAppend', entries: [], hardState: undefined, responses: [{ type: 'MsgPreVoteResp', to: id(2) }] },
+      {
+        type: 'MsgStorageAppend',
+        entries: [],
+        hardState: undefined,
+        responses: [{ type: 'MsgPreVoteResp', to: id(2) }],
+      },
     ]);
   });
 
   it('hands a snapshot to be written once', () => {
     const lone = start();
-    lone.node.step({ type: 'MsgSnap', from: id(2), to: id(1), term: term(1), snapshot: snapshotAt(7, 1, [1, 2, 3]) });
+    lone.node.step({
+      type: 'MsgSnap',
+      from: id(2),
+      to: id(1),
+      term: term(1),
+      snapshot: snapshotAt(7, 1, [1, 2, 3]),
+    });
     expect(lone.node.ready().snapshot?.index).toBe(7);
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 7, entriesOf(8, [1])));
     const next = lone.node.ready();
@@ -173,7 +206,13 @@ describe('asynchronous storage', () => {
 
   it('but a snapshot of an older term is durable all the same', () => {
     const lone = start();
-    lone.node.step({ type: 'MsgSnap', from: id(2), to: id(1), term: term(1), snapshot: snapshotAt(7, 1, [1, 2, 3]) });
+    lone.node.step({
+      type: 'MsgSnap',
+      from: id(2),
+      to: id(1),
+      term: term(1),
+      snapshot: snapshotAt(7, 1, [1, 2, 3]),
+    });
     const [work] = lone.node.ready().messages;
     if (work?.type !== 'MsgStorageAppend' || work.snapshot === undefined) throw new Error('work');
     lone.storage.applySnapshot(work.snapshot);
@@ -186,9 +225,21 @@ describe('asynchronous storage', () => {
 });
 
 describe('what is refused', () => {
-  const LOCAL: readonly MessageType[] = ['MsgHup', 'MsgBeat', 'MsgUnreachable', 'MsgSnapStatus', 'MsgCheckQuorum'];
+  const LOCAL: readonly MessageType[] = [
+    'MsgHup',
+    'MsgBeat',
+    'MsgUnreachable',
+    'MsgSnapStatus',
+    'MsgCheckQuorum',
+  ];
   it.each(LOCAL)('%s from another node', (type) => {
-    const error = new TestNode().node.step({ type, from: id(2), to: id(1), term: term(0), reject: false } as Message);
+    const error = new TestNode().node.step({
+      type,
+      from: id(2),
+      to: id(1),
+      term: term(0),
+      reject: false,
+    } as Message);
     expect(error).toEqual({ type: 'step-local-message', message: type });
     expect(error && raftErrorText(error)).toBe('raft: cannot step raft local message');
   });
@@ -200,20 +251,37 @@ describe('what is refused', () => {
   });
 
   it('a message of an unknown type', () => {
-    const error = new TestNode().node.step({ type: 'MsgWhat', from: id(2), to: id(1), term: term(1) } as unknown as Message);
+    const error = new TestNode().node.step({
+      type: 'MsgWhat',
+      from: id(2),
+      to: id(1),
+      term: term(1),
+    } as unknown as Message);
     expect(error).toEqual({ type: 'unknown-message', message: 'MsgWhat' });
     expect(error && raftErrorText(error)).toBe('raft: unknown message type MsgWhat');
   });
 
   it.each<readonly [string, Message, string]>([
-    ['a gap', msgApp({ from: 2, term: 2 }, 0, 0, [entry(1, 2)]), 'malformed MsgApp: index of an entry is 2, expected 1'],
-    ['terms that go down', msgApp({ from: 2, term: 3 }, 2, 0, [entry(1, 1)]), 'malformed MsgApp: term of an entry is 1, expected 2'],
+    [
+      'a gap',
+      msgApp({ from: 2, term: 2 }, 0, 0, [entry(1, 2)]),
+      'malformed MsgApp: index of an entry is 2, expected 1',
+    ],
+    [
+      'terms that go down',
+      msgApp({ from: 2, term: 3 }, 2, 0, [entry(1, 1)]),
+      'malformed MsgApp: term of an entry is 1, expected 2',
+    ],
     [
       'entries from the future',
       msgApp({ from: 2, term: 2 }, 0, 0, [entry(3, 1)]),
       'malformed MsgApp: term of the last entry is 3, expected 2',
     ],
-    ['a vote without a term', msgVote('MsgVote', { from: 2, term: 0 }, 0, 0), 'malformed MsgVote: term is 0, expected 1'],
+    [
+      'a vote without a term',
+      msgVote('MsgVote', { from: 2, term: 0 }, 0, 0),
+      'malformed MsgVote: term is 0, expected 1',
+    ],
     [
       'an empty proposal',
       { type: 'MsgProp', from: id(2), to: id(1), term: term(0), entries: [] },
@@ -243,24 +311,39 @@ describe('what is refused', () => {
     { ...TO_1, type: 'MsgReadIndexResp', index: logIndex(1), context: utf8('r') },
     msgSnap({ from: 2, term: 0 }, snapshotAt(9, 0, [1, 2, 3])),
   ];
-  it.each(TERMLESS)('$type without a term, which would pass as one of the present term', (message) => {
-    const lone = new TestNode({ log: [1] });
-    const before = lone.status;
-    expect(lone.node.step(message)).toEqual({ type: 'malformed-message', message: message.type, what: 'term', expected: 1, actual: 0 });
-    expect([lone.status, lone.node.hasReady()]).toEqual([before, false]);
-  });
+  it.each(TERMLESS)(
+    '$type without a term, which would pass as one of the present term',
+    (message) => {
+      const lone = new TestNode({ log: [1] });
+      const before = lone.status;
+      expect(lone.node.step(message)).toEqual({
+        type: 'malformed-message',
+        message: message.type,
+        what: 'term',
+        expected: 1,
+        actual: 0,
+      });
+      expect([lone.status, lone.node.hasReady()]).toEqual([before, false]);
+    },
+  );
 
   it('but not what nodes say that never saw an election', () => {
     const lone = new TestNode();
     lone.node.step(msgSnap({ from: 2, term: 0 }, snapshotAt(9, 0, [1, 2, 3])));
     expect(lone.status.commit).toBe(9);
-    expect(lone.node.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 0 }, true))).toBeUndefined();
+    expect(
+      lone.node.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 0 }, true)),
+    ).toBeUndefined();
     expect(lone.node.step({ ...TO_1, type: 'MsgReadIndex', context: utf8('r') })).toBeUndefined();
     expect(lone.node.step({ ...TO_1, type: 'MsgTransferLeader' })).toBeUndefined();
   });
 
   it.each<readonly [string, Partial<ConfState>, string]>([
-    ['learners that are voters', { learners: [id(2)] }, 'number of learners that are voters is 1, expected 0'],
+    [
+      'learners that are voters',
+      { learners: [id(2)] },
+      'number of learners that are voters is 1, expected 0',
+    ],
     [
       'learners that are leaving voters',
       { votersOutgoing: [id(4)], learners: [id(4)] },
@@ -271,7 +354,11 @@ describe('what is refused', () => {
       { votersOutgoing: [id(1)], learnersNext: [id(4)] },
       'number of next learners outside of the outgoing half is 1, expected 0',
     ],
-    ['a voter twice', { voters: [id(1), id(1)] }, 'number of different ids in a list is 1, expected 2'],
+    [
+      'a voter twice',
+      { voters: [id(1), id(1)] },
+      'number of different ids in a list is 1, expected 2',
+    ],
     [
       'a next learner twice',
       { votersOutgoing: [id(4)], learnersNext: [id(4), id(4)] },
@@ -281,24 +368,43 @@ describe('what is refused', () => {
     const lone = new TestNode({ log: [1] });
     const before = lone.status;
     const snapshot = snapshotAt(9, 1, [1, 2, 3]);
-    const error = lone.node.step(msgSnap({ from: 2, term: 1 }, { ...snapshot, confState: { ...snapshot.confState, ...changed } }));
+    const error = lone.node.step(
+      msgSnap(
+        { from: 2, term: 1 },
+        { ...snapshot, confState: { ...snapshot.confState, ...changed } },
+      ),
+    );
     expect(error && raftErrorText(error)).toBe(`raft: malformed MsgSnap: ${text}`);
     expect([lone.status, lone.node.hasReady()]).toEqual([before, false]);
   });
 
   it('a snapshot from the future', () => {
-    const error = new TestNode().node.step(msgSnap({ from: 2, term: 2 }, snapshotAt(9, 3, [1, 2, 3])));
-    expect(error && raftErrorText(error)).toBe('raft: malformed MsgSnap: term of the snapshot is 3, expected 2');
-    expect(new TestNode().node.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 3, [1, 2, 3])))).toBeUndefined();
+    const error = new TestNode().node.step(
+      msgSnap({ from: 2, term: 2 }, snapshotAt(9, 3, [1, 2, 3])),
+    );
+    expect(error && raftErrorText(error)).toBe(
+      'raft: malformed MsgSnap: term of the snapshot is 3, expected 2',
+    );
+    expect(
+      new TestNode().node.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 3, [1, 2, 3]))),
+    ).toBeUndefined();
   });
 
   it('an acknowledgement of more than the leader has', () => {
     const lone = new TestNode({ log: [1] }).lead();
     const error = lone.node.step(msgAppResp({ from: 2, term: 2 }, 9));
-    expect(error).toEqual({ type: 'malformed-message', message: 'MsgAppResp', what: 'acknowledged index', expected: 2, actual: 9 });
+    expect(error).toEqual({
+      type: 'malformed-message',
+      message: 'MsgAppResp',
+      what: 'acknowledged index',
+      expected: 2,
+      actual: 9,
+    });
     expect(lone.status.progressById.get(id(2))).toMatchObject({ match: 0 });
     expect(lone.node.step(msgAppResp({ from: 2, term: 2 }, 2))).toBeUndefined();
-    expect(new TestNode({ log: [1] }).node.step(msgAppResp({ from: 2, term: 1 }, 9))).toBeUndefined(); // not to a leader: of no interest
+    expect(
+      new TestNode({ log: [1] }).node.step(msgAppResp({ from: 2, term: 1 }, 9)),
+    ).toBeUndefined(); // not to a leader: of no interest
   });
 
   it('but not an old acknowledgement of entries that the leader lost since', () => {
@@ -312,7 +418,13 @@ describe('what is refused', () => {
     const lone = new TestNode({ log: [1] }).lead();
     const before = lone.status;
     const error = lone.node.step(msgReject({ from: 2, term: 2 }, 3, 1, 1));
-    expect(error).toEqual({ type: 'malformed-message', message: 'MsgAppResp', what: 'rejected index', expected: 2, actual: 3 });
+    expect(error).toEqual({
+      type: 'malformed-message',
+      message: 'MsgAppResp',
+      what: 'rejected index',
+      expected: 2,
+      actual: 3,
+    });
     expect(lone.status).toEqual(before);
   });
 
@@ -320,8 +432,12 @@ describe('what is refused', () => {
     const lone = new TestNode().lead();
     const error = lone.node.proposeBatch([{ type: 'EntryConfChange', data: Uint8Array.of(7) }]);
     expect(error?.type).toBe('malformed-conf-change');
-    expect(error && raftErrorText(error)).toBe('raft: malformed configuration change: field number 0 at offset 1');
-    expect(lone.node.proposeBatch([{ type: 'EntryConfChange', data: Uint8Array.of(9) }])).toMatchObject({ type: 'malformed-conf-change' });
+    expect(error && raftErrorText(error)).toBe(
+      'raft: malformed configuration change: field number 0 at offset 1',
+    );
+    expect(
+      lone.node.proposeBatch([{ type: 'EntryConfChange', data: Uint8Array.of(9) }]),
+    ).toMatchObject({ type: 'malformed-conf-change' });
     expect(lone.status.role).toBe('leader');
   });
 
@@ -330,23 +446,43 @@ describe('what is refused', () => {
     expect(lone.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'no-leader' });
     const off = new TestNode({ config: { disableProposalForwarding: true } });
     off.step(msgApp({ from: 2, term: 1 }, 0, 0));
-    expect(off.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'forwarding-disabled' });
+    expect(off.node.propose(utf8('x'))).toEqual({
+      type: 'proposal-dropped',
+      reason: 'forwarding-disabled',
+    });
     const on = new TestNode();
     on.step(msgApp({ from: 2, term: 1 }, 0, 0));
     on.node.propose(utf8('x'));
-    expect(on.flush()).toEqual([{ type: 'MsgProp', from: id(1), to: id(2), term: 0, entries: [{ type: 'EntryNormal', data: utf8('x') }] }]);
+    expect(on.flush()).toEqual([
+      {
+        type: 'MsgProp',
+        from: id(1),
+        to: id(2),
+        term: 0,
+        entries: [{ type: 'EntryNormal', data: utf8('x') }],
+      },
+    ]);
   });
 
   it.each([
     [{ electionTicks: 1 }, 'election ticks 1 must be above heartbeat ticks 1'],
     [{ heartbeatTicks: 0 }, 'heartbeat ticks must be above 0, are 0'],
     [{ maxInflightMessages: 0 }, 'inflight messages must be above 0, are 0'],
-    [{ maxInflightBytes: 5, maxSizePerMessage: 10 }, 'inflight bytes 5 must not be below the message size 10'],
+    [
+      { maxInflightBytes: 5, maxSizePerMessage: 10 },
+      'inflight bytes 5 must not be below the message size 10',
+    ],
     [{ readOnly: 'lease-based' as const }, 'lease-based reads need CheckQuorum'],
     [{ id: id(0) }, "0 cannot be a node's id"],
     [{ id: APPEND_THREAD }, `${APPEND_THREAD} cannot be a node's id`],
   ])('settings that contradict themselves: %o', (config, text) => {
-    const base = { id: id(1), electionTicks: 10, heartbeatTicks: 1, storage: new MemoryStorage(), prng: createPrng(1, 'x') };
+    const base = {
+      id: id(1),
+      electionTicks: 10,
+      heartbeatTicks: 1,
+      storage: new MemoryStorage(),
+      prng: createPrng(1, 'x'),
+    };
     expect(() => RawNode.start({ ...base, ...config })).toThrow(text);
   });
 });
@@ -368,10 +504,19 @@ describe('status', () => {
 
   it('of a pre-candidate has its votes, of a follower nothing of other roles', () => {
     const lone = new TestNode({ log: [1], config: { preVote: true } });
-    expect(lone.status).toMatchObject({ role: 'follower', transferee: NO_NODE, progressById: new Map(), votesById: new Map() });
+    expect(lone.status).toMatchObject({
+      role: 'follower',
+      transferee: NO_NODE,
+      progressById: new Map(),
+      votesById: new Map(),
+    });
     lone.node.campaign();
     lone.flush();
-    expect(lone.status).toMatchObject({ role: 'pre-candidate', transferee: NO_NODE, progressById: new Map() });
+    expect(lone.status).toMatchObject({
+      role: 'pre-candidate',
+      transferee: NO_NODE,
+      progressById: new Map(),
+    });
     expect([...lone.status.votesById]).toEqual([[id(1), true]]);
     const { votesById } = lone.status;
     lone.step(msgVoteResp('MsgPreVoteResp', { from: 3, term: 1 }, true));
@@ -385,7 +530,9 @@ describe('what the application must not ask for', () => {
   it('is a read without a name, or a timeout of no ticks', () => {
     const lone = new TestNode({ log: [1] });
     expect(() => lone.node.readIndex(EMPTY_BYTES)).toThrow('a read needs a context to be told by');
-    expect(() => lone.node.setRandomizedElectionTimeout(0)).toThrow('an election timeout of 0 ticks');
+    expect(() => lone.node.setRandomizedElectionTimeout(0)).toThrow(
+      'an election timeout of 0 ticks',
+    );
     lone.node.setRandomizedElectionTimeout(1);
     expect(lone.status.randomizedElectionTimeout).toBe(1);
   });
@@ -393,7 +540,12 @@ describe('what the application must not ask for', () => {
 
 describe('with asynchronous storage', () => {
   it('entries that are committed and not durable here are no work yet', () => {
-    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
+    const lone = new TestNode({
+      log: [1],
+      commit: 1,
+      applied: 1,
+      config: { asyncStorageWrites: true },
+    });
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1]), 2));
     expect(lone.node.ready().committedEntries).toEqual([]);
     expect(lone.node.hasReady()).toBe(false);
@@ -403,9 +555,19 @@ describe('with asynchronous storage', () => {
 describe('a start', () => {
   it('says that it is one, and what was found', () => {
     const lone = new TestNode({ log: [1, 2], term: 3, commit: 1, applied: 1 });
-    expect(lone.eventsOf('became-follower')).toEqual([{ type: 'became-follower', term: 3, lead: NO_NODE, reason: 'started' }]);
+    expect(lone.eventsOf('became-follower')).toEqual([
+      { type: 'became-follower', term: 3, lead: NO_NODE, reason: 'started' },
+    ]);
     expect(lone.eventsOf('raft-started')).toEqual([
-      { type: 'raft-started', peers: [1, 2, 3].map(id), term: 3, commit: 1, applied: 1, lastIndex: 2, lastTerm: 2 },
+      {
+        type: 'raft-started',
+        peers: [1, 2, 3].map(id),
+        term: 3,
+        commit: 1,
+        applied: 1,
+        lastIndex: 2,
+        lastTerm: 2,
+      },
     ]);
   });
 
@@ -413,12 +575,24 @@ describe('a start', () => {
     const storage = new MemoryStorage();
     storage.applySnapshot(snapshotAt(5, 1, [1, 2, 3]));
     storage.setHardState({ term: term(1), vote: NO_NODE, commit: logIndex(4) });
-    const settings = { id: id(10), electionTicks: 10, heartbeatTicks: 1, storage, prng: createPrng(1, 'x') };
+    const settings = {
+      id: id(10),
+      electionTicks: 10,
+      heartbeatTicks: 1,
+      storage,
+      prng: createPrng(1, 'x'),
+    };
     expect(() => RawNode.start(settings)).toThrow('a state.commit 4 is out of range [5, 5]');
   });
 
   it('takes etcd-io/raft’s defaults for what is left out', () => {
-    const given = { id: id(1), electionTicks: 10, heartbeatTicks: 1, storage: new MemoryStorage(), prng: createPrng(1, 'x') };
+    const given = {
+      id: id(1),
+      electionTicks: 10,
+      heartbeatTicks: 1,
+      storage: new MemoryStorage(),
+      prng: createPrng(1, 'x'),
+    };
     expect(settingsOf(given)).toMatchObject({
       asyncStorageWrites: false,
       maxInflightMessages: 2_147_483_647,

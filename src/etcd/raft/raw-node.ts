@@ -8,14 +8,31 @@ import { assert } from '#base/assert.ts';
 import { NO_NODE, term as termOf, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { ManualAction } from '#base/manual-action.ts';
-import { confChangeEntryType, encodeConfChange, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  confChangeEntryType,
+  encodeConfChange,
+  type ConfChange,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import { isTracked, type Configuration } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, RaftSettings } from '#etcd/raft/core.ts';
 import { decide } from '#etcd/raft/takeover/decide.ts';
 import type { Proposal } from '#etcd/raft/log/entry.ts';
 import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
-import { isLocalMessage, isResponseMessage, isStorageThread, type Message, type MsgProp } from '#etcd/raft/message.ts';
-import { acceptReady, collectReady, hasReady, initialMarks, type Ready, type ReadyMarks } from '#etcd/raft/ready.ts';
+import {
+  isLocalMessage,
+  isResponseMessage,
+  isStorageThread,
+  type Message,
+  type MsgProp,
+} from '#etcd/raft/message.ts';
+import {
+  acceptReady,
+  collectReady,
+  hasReady,
+  initialMarks,
+  type Ready,
+  type ReadyMarks,
+} from '#etcd/raft/ready.ts';
 import { applyConfChange } from '#etcd/raft/reconfigure.ts';
 import { settingsOf, startCore, type RaftConfig } from '#etcd/raft/start.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
@@ -111,7 +128,13 @@ export class RawNode {
 
   /** Proposes entries together: all or none are appended, in this order. */
   proposeBatch(entries: readonly Proposal[]): StepResult {
-    const message: MsgProp = { type: 'MsgProp', from: this.#core.id, to: NO_NODE, term: NO_TERM, entries };
+    const message: MsgProp = {
+      type: 'MsgProp',
+      from: this.#core.id,
+      to: NO_NODE,
+      term: NO_TERM,
+      entries,
+    };
     return checkProposal(message) ?? this.#local(message);
   }
 
@@ -137,13 +160,16 @@ export class RawNode {
    */
   step(message: Message, decision?: ManualAction): StepResult {
     if (!isStorageThread(message.from)) {
-      if (isLocalMessage(message.type)) return { type: 'step-local-message', message: message.type };
+      if (isLocalMessage(message.type))
+        return { type: 'step-local-message', message: message.type };
       if (isResponseMessage(message.type) && !isTracked(this.#core.config, message.from))
         return { type: 'peer-not-found', peer: message.from };
       const error = checkMessage(this.#core, message);
       if (error !== undefined) return error;
     }
-    return decision === undefined ? step(this.#core, message) : decide(this.#core, message, decision);
+    return decision === undefined
+      ? step(this.#core, message)
+      : decide(this.#core, message, decision);
   }
 
   #local(message: Message): StepResult {
@@ -176,13 +202,19 @@ export class RawNode {
 
   /** The last Ready is durable, sent and applied. */
   advance(): void {
-    assert(!this.#core.settings.asyncStorageWrites, 'advance is not used with asynchronous storage writes');
+    assert(
+      !this.#core.settings.asyncStorageWrites,
+      'advance is not used with asynchronous storage writes',
+    );
     const steps = this.#stepsOnAdvance;
     this.#stepsOnAdvance = [];
     this.#isReadyOut = false;
     for (const message of steps) {
       const error = step(this.#core, message);
-      assert(error === undefined, () => `a node's own answer is refused: ${error === undefined ? '' : raftErrorText(error)}`);
+      assert(
+        error === undefined,
+        () => `a node's own answer is refused: ${error === undefined ? '' : raftErrorText(error)}`,
+      );
     }
   }
 
@@ -211,7 +243,13 @@ export class RawNode {
    * How sending a snapshot to `id` ended. Must be reported, or the peer gets nothing until it says something itself.
    */
   reportSnapshot(id: NodeId, outcome: 'finish' | 'failure'): void {
-    this.#local({ type: 'MsgSnapStatus', from: id, to: NO_NODE, term: NO_TERM, reject: outcome === 'failure' });
+    this.#local({
+      type: 'MsgSnapStatus',
+      from: id,
+      to: NO_NODE,
+      term: NO_TERM,
+      reject: outcome === 'failure',
+    });
   }
 
   /** Replaces the election timeout that was drawn, until the next draw. @param ticks at least 1 */

@@ -11,8 +11,19 @@
 import { logIndex, term as termOf } from '#base/brand.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
 import { entriesSize, type Entry } from '#etcd/raft/log/entry.ts';
-import { APPEND_THREAD, APPLY_THREAD, type Message, type MsgStorageAppendResp } from '#etcd/raft/message.ts';
-import { isEmptyHardState, type HardState, type ReadState, type Snapshot, type SoftState } from '#etcd/raft/state.ts';
+import {
+  APPEND_THREAD,
+  APPLY_THREAD,
+  type Message,
+  type MsgStorageAppendResp,
+} from '#etcd/raft/message.ts';
+import {
+  isEmptyHardState,
+  type HardState,
+  type ReadState,
+  type Snapshot,
+  type SoftState,
+} from '#etcd/raft/state.ts';
 
 export interface Ready {
   /** Present if it changed. */
@@ -36,15 +47,23 @@ export interface ReadyMarks {
   hardState: HardState;
 }
 
-export const hardStateOf = (core: RaftState): HardState => ({ term: core.term, vote: core.vote, commit: core.log.committed });
-export const softStateOf = (core: RaftState): SoftState => ({ lead: core.lead, role: core.role.type });
+export const hardStateOf = (core: RaftState): HardState => ({
+  term: core.term,
+  vote: core.vote,
+  commit: core.log.committed,
+});
+export const softStateOf = (core: RaftState): SoftState => ({
+  lead: core.lead,
+  role: core.role.type,
+});
 
 const softStateChanged = (core: RaftState, marks: ReadyMarks): boolean =>
   marks.softState.lead !== core.lead || marks.softState.role !== core.role.type;
 
 function changedHardState(core: RaftState, marks: ReadyMarks): HardState | undefined {
   const { hardState: last } = marks;
-  if (last.term === core.term && last.vote === core.vote && last.commit === core.log.committed) return undefined;
+  if (last.term === core.term && last.vote === core.vote && last.commit === core.log.committed)
+    return undefined;
   const now = hardStateOf(core);
   return isEmptyHardState(now) ? undefined : now;
 }
@@ -79,10 +98,15 @@ export function collectReady(core: RaftState, marks: ReadyMarks): Ready {
     messages: core.messages,
     // Term and vote must not be forgotten, and an acknowledged entry must not be lost; a commit index can be learned
     // again.
-    mustSync: entries.length > 0 || core.term !== marks.hardState.term || core.vote !== marks.hardState.vote,
+    mustSync:
+      entries.length > 0 ||
+      core.term !== marks.hardState.term ||
+      core.vote !== marks.hardState.vote,
   };
   const more = settings.asyncStorageWrites
-    ? [storageAppend(core, ready), storageApply(core, ready)].filter((message) => message !== undefined)
+    ? [storageAppend(core, ready), storageApply(core, ready)].filter(
+        (message) => message !== undefined,
+      )
     : core.messagesAfterAppend.filter(({ to }) => to !== core.id);
   if (more.length > 0) ready.messages = [...core.messages, ...more];
   return ready;
@@ -90,10 +114,15 @@ export function collectReady(core: RaftState, marks: ReadyMarks): Ready {
 
 function storageAppend(core: RaftState, ready: Ready): Message | undefined {
   const { hardState, entries, snapshot } = ready;
-  const isNeeded = entries.length > 0 || hardState !== undefined || snapshot !== undefined || core.messagesAfterAppend.length > 0;
+  const isNeeded =
+    entries.length > 0 ||
+    hardState !== undefined ||
+    snapshot !== undefined ||
+    core.messagesAfterAppend.length > 0;
   if (!isNeeded) return undefined;
   const done = storageAppendResponse(core, snapshot);
-  const responses = done === undefined ? core.messagesAfterAppend : [...core.messagesAfterAppend, done];
+  const responses =
+    done === undefined ? core.messagesAfterAppend : [...core.messagesAfterAppend, done];
   return {
     type: 'MsgStorageAppend',
     from: core.id,
@@ -111,7 +140,10 @@ function storageAppend(core: RaftState, ready: Ready): Message | undefined {
  * done in order, so when this one is, all before it are. It carries the term, because a log that was replaced and
  * replaced back in between looks the same (A-B-A): an answer of an older term is not believed.
  */
-export function storageAppendResponse(core: RaftState, snapshot: Snapshot | undefined): MsgStorageAppendResp | undefined {
+export function storageAppendResponse(
+  core: RaftState,
+  snapshot: Snapshot | undefined,
+): MsgStorageAppendResp | undefined {
   const hasEntries = core.log.unstable.entries.length > 0;
   if (!hasEntries && snapshot === undefined) return undefined;
   const last = hasEntries ? core.log.lastId() : { term: termOf(0), index: logIndex(0) };
@@ -170,12 +202,16 @@ export function acceptReady(core: RaftState, marks: ReadyMarks, ready: Ready): r
   core.messagesAfterAppend = [];
   core.log.unstable.acceptInProgress();
   const last = committedEntries.at(-1);
-  if (last !== undefined) core.log.acceptApplying(last.index, entriesSize(committedEntries), !isAsync);
+  if (last !== undefined)
+    core.log.acceptApplying(last.index, entriesSize(committedEntries), !isAsync);
   return steps;
 }
 
 /** The marks of a node that just started. */
-export const initialMarks = (core: RaftState): ReadyMarks => ({ softState: softStateOf(core), hardState: hardStateOf(core) });
+export const initialMarks = (core: RaftState): ReadyMarks => ({
+  softState: softStateOf(core),
+  hardState: hardStateOf(core),
+});
 
 /** True if nothing is in it. */
 export const isEmptyReady = (ready: Ready): boolean =>

@@ -4,7 +4,14 @@ import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, type NodeId } from '#base/brand.ts';
 import { changeConfiguration, confChangeErrorText } from '#etcd/raft/membership/conf-changer.ts';
 import { toV2, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
-import { isLearner, isTracked, isVoter, toConfState, trackedIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
+import {
+  isLearner,
+  isTracked,
+  isVoter,
+  toConfState,
+  trackedIds,
+  type Configuration,
+} from '#etcd/raft/membership/configuration.ts';
 import { maybeCommit } from '#etcd/raft/replication/commit.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { newProgress } from '#etcd/raft/replication/progress.ts';
@@ -19,7 +26,11 @@ import type { ConfState } from '#etcd/raft/state.ts';
  */
 export function applyConfChange(core: RaftState, change: ConfChange): ConfState {
   const outcome = changeConfiguration(core.config, toV2(change));
-  assert(outcome.ok, () => (outcome.ok ? '' : `configuration change refused when applied: ${confChangeErrorText(outcome.error)}`));
+  assert(outcome.ok, () =>
+    outcome.ok
+      ? ''
+      : `configuration change refused when applied: ${confChangeErrorText(outcome.error)}`,
+  );
   return switchConfiguration(core, outcome.config, outcome.fresh);
 }
 
@@ -33,11 +44,18 @@ function trackPeers(core: RaftState, role: LeaderRole, fresh: ReadonlySet<NodeId
     if (fresh.has(id) || !role.progress.has(id)) role.progress.set(id, newProgress(next, true));
   }
   const tracked = trackedIds(core.config).length;
-  assert(role.progress.size === tracked, () => `a leader tracks ${role.progress.size} nodes of ${tracked}`);
+  assert(
+    role.progress.size === tracked,
+    () => `a leader tracks ${role.progress.size} nodes of ${tracked}`,
+  );
 }
 
 /** Makes a configuration the active one. */
-export function switchConfiguration(core: RaftState, config: Configuration, fresh: ReadonlySet<NodeId>): ConfState {
+export function switchConfiguration(
+  core: RaftState,
+  config: Configuration,
+  fresh: ReadonlySet<NodeId>,
+): ConfState {
   core.config = config;
   core.emit({ type: 'switched-to-configuration', config });
   const state = toConfState(config);

@@ -3,7 +3,12 @@
 import { describe, expect, it } from 'vitest';
 import { NO_NODE, term } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
-import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from '#etcd/raft/roles.ts';
+import {
+  becomeCandidate,
+  becomeFollower,
+  becomeLeader,
+  becomePreCandidate,
+} from '#etcd/raft/roles.ts';
 import { send } from '#etcd/raft/send.ts';
 import { TestNode, msgHeartbeat } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
@@ -11,7 +16,9 @@ import { id } from '#etcd/raft/testing/network.ts';
 describe('a node cannot', () => {
   it('go back to an earlier term', () => {
     const lone = new TestNode({ log: [1], term: 4 });
-    expect(() => becomeFollower(lone.node.state().core, term(3), NO_NODE, 'higher-term')).toThrow('term goes down from 4 to 3');
+    expect(() => becomeFollower(lone.node.state().core, term(3), NO_NODE, 'higher-term')).toThrow(
+      'term goes down from 4 to 3',
+    );
   });
 
   it('campaign while it leads', () => {
@@ -28,13 +35,22 @@ describe('a node cannot', () => {
   it('lead a configuration without itself', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.campaign();
-    const change = { version: 2, transition: 'auto', changes: [{ type: 'remove-node', nodeId: id(1) }], context: EMPTY_BYTES } as const;
+    const change = {
+      version: 2,
+      transition: 'auto',
+      changes: [{ type: 'remove-node', nodeId: id(1) }],
+      context: EMPTY_BYTES,
+    } as const;
     lone.node.applyConfChange(change);
-    expect(() => becomeLeader(lone.node.state().core)).toThrow('node 1 cannot lead a configuration without itself');
+    expect(() => becomeLeader(lone.node.state().core)).toThrow(
+      'node 1 cannot lead a configuration without itself',
+    );
   });
 
   it('send itself what promises nothing', () => {
     const { core } = new TestNode().node.state();
-    expect(() => send(core, msgHeartbeat({ from: 1, to: 1, term: 1 }))).toThrow('MsgHeartbeat from node 1 to itself');
+    expect(() => send(core, msgHeartbeat({ from: 1, to: 1, term: 1 }))).toThrow(
+      'MsgHeartbeat from node 1 to itself',
+    );
   });
 });

@@ -22,13 +22,19 @@ function reset(core: RaftState, term: Term): void {
   core.lead = NO_NODE;
   core.electionElapsed = 0;
   // Uniform in [electionTicks, 2 * electionTicks - 1], so that split votes are rare and quickly resolved (paper §5.2).
-  const ticks = core.settings.electionTicks + core.settings.prng.nextBelow(core.settings.electionTicks);
+  const ticks =
+    core.settings.electionTicks + core.settings.prng.nextBelow(core.settings.electionTicks);
   core.randomizedElectionTimeout = ticks;
   core.emit({ type: 'election-timeout-drawn', ticks });
 }
 
 /** Follows `lead` (NO_NODE if nobody is known to lead) in `term`. */
-export function becomeFollower(core: RaftState, term: Term, lead: NodeId, reason: RaftEventFields<'became-follower'>['reason']): void {
+export function becomeFollower(
+  core: RaftState,
+  term: Term,
+  lead: NodeId,
+  reason: RaftEventFields<'became-follower'>['reason'],
+): void {
   reset(core, term);
   core.lead = lead;
   core.role = { type: 'follower' };
@@ -46,7 +52,10 @@ export function becomeCandidate(core: RaftState): void {
 
 /** Asks whether an election could be won: changes neither term nor vote (dissertation §9.6). */
 export function becomePreCandidate(core: RaftState): void {
-  assert(core.role.type !== 'leader', () => `leader of term ${core.term} cannot become pre-candidate`);
+  assert(
+    core.role.type !== 'leader',
+    () => `leader of term ${core.term} cannot become pre-candidate`,
+  );
   core.lead = NO_NODE;
   core.role = { type: 'pre-candidate', votes: new Map() };
   core.emit({ type: 'became-pre-candidate', term: core.term });
@@ -56,12 +65,16 @@ export function becomePreCandidate(core: RaftState): void {
  * Wins the election: every peer is probed, and the term begins with an empty entry (paper §8), which can be committed.
  */
 export function becomeLeader(core: RaftState): LeaderRole {
-  assert(core.role.type === 'candidate', () => `${core.role.type} of term ${core.term} cannot become leader`);
+  assert(
+    core.role.type === 'candidate',
+    () => `${core.role.type} of term ${core.term} cannot become leader`,
+  );
   reset(core, core.term);
   core.lead = core.id;
   const last = core.log.lastIndex();
   const progress = new Map<NodeId, Progress>();
-  for (const id of trackedIds(core.config)) progress.set(id, newProgress(logIndex(last + 1), false));
+  for (const id of trackedIds(core.config))
+    progress.set(id, newProgress(logIndex(last + 1), false));
   const self = progress.get(core.id);
   assert(self !== undefined, () => `node ${core.id} cannot lead a configuration without itself`);
   self.match = last;

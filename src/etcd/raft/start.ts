@@ -3,7 +3,11 @@
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE } from '#base/brand.ts';
 import type { Prng } from '#base/prng.ts';
-import { EMPTY_CONFIGURATION, isSameConfState, voterIds } from '#etcd/raft/membership/configuration.ts';
+import {
+  EMPTY_CONFIGURATION,
+  isSameConfState,
+  voterIds,
+} from '#etcd/raft/membership/configuration.ts';
 import { restoreConfiguration } from '#etcd/raft/membership/conf-changer.ts';
 import { coreFrom, type RaftState, type RaftSettings } from '#etcd/raft/core.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
@@ -42,17 +46,34 @@ export function settingsOf(config: RaftConfig): RaftSettings {
     broken: {},
     ...config,
   };
-  assert(settings.id !== NO_NODE && !isStorageThread(settings.id), () => `${settings.id} cannot be a node's id`);
-  assert(settings.heartbeatTicks > 0, () => `heartbeat ticks must be above 0, are ${settings.heartbeatTicks}`);
+  assert(
+    settings.id !== NO_NODE && !isStorageThread(settings.id),
+    () => `${settings.id} cannot be a node's id`,
+  );
+  assert(
+    settings.heartbeatTicks > 0,
+    () => `heartbeat ticks must be above 0, are ${settings.heartbeatTicks}`,
+  );
   assert(
     settings.electionTicks > settings.heartbeatTicks,
-    () => `election ticks ${settings.electionTicks} must be above heartbeat ticks ${settings.heartbeatTicks}`,
+    () =>
+      `election ticks ${settings.electionTicks} must be above heartbeat ticks ${settings.heartbeatTicks}`,
   );
-  assert(settings.maxInflightMessages > 0, () => `inflight messages must be above 0, are ${settings.maxInflightMessages}`);
-  assert(settings.maxInflightBytes >= settings.maxSizePerMessage || settings.maxInflightBytes === NO_LIMIT, () => {
-    return `inflight bytes ${settings.maxInflightBytes} must not be below the message size ${settings.maxSizePerMessage}`;
-  });
-  assert(settings.readOnly !== 'lease-based' || settings.checkQuorum, 'lease-based reads need CheckQuorum');
+  assert(
+    settings.maxInflightMessages > 0,
+    () => `inflight messages must be above 0, are ${settings.maxInflightMessages}`,
+  );
+  assert(
+    settings.maxInflightBytes >= settings.maxSizePerMessage ||
+      settings.maxInflightBytes === NO_LIMIT,
+    () => {
+      return `inflight bytes ${settings.maxInflightBytes} must not be below the message size ${settings.maxSizePerMessage}`;
+    },
+  );
+  assert(
+    settings.readOnly !== 'lease-based' || settings.checkQuorum,
+    'lease-based reads need CheckQuorum',
+  );
   return settings;
 }
 
@@ -65,7 +86,10 @@ export function startCore(settings: RaftSettings): RaftState {
     settings,
     id,
     emit,
-    inflightLimits: { messagesMax: settings.maxInflightMessages, bytesMax: settings.maxInflightBytes },
+    inflightLimits: {
+      messagesMax: settings.maxInflightMessages,
+      bytesMax: settings.maxInflightBytes,
+    },
     term: hardState.term,
     vote: settings.broken.forgetVoteOnRestart === true ? NO_NODE : hardState.vote,
     lead: NO_NODE,
@@ -79,12 +103,16 @@ export function startCore(settings: RaftSettings): RaftState {
     messagesAfterAppend: [],
   });
   const restored = switchConfiguration(core, restoreConfiguration(confState), new Set());
-  assert(isSameConfState(restored, confState), 'a restored configuration says what the storage said');
+  assert(
+    isSameConfState(restored, confState),
+    'a restored configuration says what the storage said',
+  );
   if (!isEmptyHardState(hardState)) {
     const { commit } = hardState;
     assert(
       commit >= log.committed && commit <= log.lastIndex(),
-      () => `${id.toString(16)} state.commit ${commit} is out of range [${log.committed}, ${log.lastIndex()}]`,
+      () =>
+        `${id.toString(16)} state.commit ${commit} is out of range [${log.committed}, ${log.lastIndex()}]`,
     );
     log.committed = commit;
   }

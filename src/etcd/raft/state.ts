@@ -54,10 +54,23 @@ export interface ReadState {
 }
 
 export const EMPTY_HARD_STATE: HardState = { term: term(0), vote: NO_NODE, commit: logIndex(0) };
-export const EMPTY_CONF_STATE: ConfState = { voters: [], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
+export const EMPTY_CONF_STATE: ConfState = {
+  voters: [],
+  votersOutgoing: [],
+  learners: [],
+  learnersNext: [],
+  autoLeave: false,
+};
 /** The snapshot of a log that begins at its beginning. */
-export const EMPTY_SNAPSHOT: Snapshot = { index: logIndex(0), term: term(0), confState: EMPTY_CONF_STATE, data: EMPTY_BYTES };
+export const EMPTY_SNAPSHOT: Snapshot = {
+  index: logIndex(0),
+  term: term(0),
+  confState: EMPTY_CONF_STATE,
+  data: EMPTY_BYTES,
+};
 
-export const isSameHardState = (a: HardState, b: HardState): boolean => a.term === b.term && a.vote === b.vote && a.commit === b.commit;
+export const isSameHardState = (a: HardState, b: HardState): boolean =>
+  a.term === b.term && a.vote === b.vote && a.commit === b.commit;
 /** The state of a node that never took part in anything. */
-export const isEmptyHardState = (state: HardState): boolean => isSameHardState(state, EMPTY_HARD_STATE);
+export const isEmptyHardState = (state: HardState): boolean =>
+  isSameHardState(state, EMPTY_HARD_STATE);

@@ -55,7 +55,8 @@ export function basicStatusOf(core: RaftState): BasicStatus {
     randomizedElectionTimeout: core.randomizedElectionTimeout,
     transferee: role.type === 'leader' ? role.transferee : NO_NODE,
     progressById: role.type === 'leader' ? progressOf(core) : NO_PROGRESS,
-    votesById: role.type === 'candidate' || role.type === 'pre-candidate' ? new Map(role.votes) : NO_VOTES,
+    votesById:
+      role.type === 'candidate' || role.type === 'pre-candidate' ? new Map(role.votes) : NO_VOTES,
   };
 }
 

@@ -15,7 +15,13 @@ interface Answer {
 
 type Headers = readonly (readonly [string, string])[];
 
-function ask(c: TestCluster, method: string, target: string, body: string, headers: Headers = []): Answer {
+function ask(
+  c: TestCluster,
+  method: string,
+  target: string,
+  body: string,
+  headers: Headers = [],
+): Answer {
   const record = c.record(c.http(0, method, target, body, headers));
   c.run(500 * MS);
   return {
@@ -25,8 +31,10 @@ function ask(c: TestCluster, method: string, target: string, body: string, heade
   };
 }
 
-const post = (c: TestCluster, target: string, body: string, headers: Headers = []): Answer => ask(c, 'POST', target, body, headers);
-const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster => new TestCluster({ nodes: 1, config: { profile } }).boot();
+const post = (c: TestCluster, target: string, body: string, headers: Headers = []): Answer =>
+  ask(c, 'POST', target, body, headers);
+const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
+  new TestCluster({ nodes: 1, config: { profile } }).boot();
 const errorOf = (message: string, code: number): string => {
   const text = JSON.stringify(message);
   return `{"error":${text},"message":${text},"code":${code}}`;
@@ -40,16 +48,22 @@ describe('transactions', () => {
     expect(c.status(0).applied).toBe(before + 1);
   });
 
-  it.each(['{"key":"YQ==","result":9}', '{"key":"YQ==","target":9}'])('hold where etcd does not know the comparison: %s', (compare) => {
-    expect(post(alone(), '/v3/kv/txn', `{"compare":[${compare}]}`).body).toBe('{"succeeded":true}');
-  });
+  it.each(['{"key":"YQ==","result":9}', '{"key":"YQ==","target":9}'])(
+    'hold where etcd does not know the comparison: %s',
+    (compare) => {
+      expect(post(alone(), '/v3/kv/txn', `{"compare":[${compare}]}`).body).toBe(
+        '{"succeeded":true}',
+      );
+    },
+  );
 });
 
 describe('watches from a negative revision', () => {
   it('hear nothing of the past in 3.4, and neither do those that catch up in the same pass', () => {
     const c = alone();
     post(c, '/v3/kv/put', '{"key":"YQ=="}');
-    const create = (start: number): string => `{"create_request":{"key":"YQ==","start_revision":${start}}}`;
+    const create = (start: number): string =>
+      `{"create_request":{"key":"YQ==","start_revision":${start}}}`;
     const both = c.record(c.http(0, 'POST', '/v3/watch', create(-1) + create(2)));
     c.run(500 * MS);
     expect(both.messages.map(fromUtf8).filter((line) => line.includes('"events"'))).toEqual([]);
@@ -58,7 +72,11 @@ describe('watches from a negative revision', () => {
   });
 
   it('are taken in 3.5 as well', () => {
-    const { body } = post(alone('3.5'), '/v3/watch', '{"create_request":{"key":"YQ==","start_revision":-1}}');
+    const { body } = post(
+      alone('3.5'),
+      '/v3/watch',
+      '{"create_request":{"key":"YQ==","start_revision":-1}}',
+    );
     expect(body).toContain('"created":true');
     expect(body).not.toContain('canceled');
   });
@@ -69,10 +87,18 @@ describe('a token while users are off', () => {
 
   it('is refused by 3.4', () => {
     const c = alone();
-    expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', token).body).toBe(errorOf('etcdserver: invalid auth token', 16));
-    expect(post(c, '/v3/auth/user/delete', '{}', token).body).toBe(errorOf('etcdserver: invalid auth token', 16));
-    expect(post(c, '/v3/maintenance/alarm', '{}', token).body).toBe(errorOf('auth: invalid auth token', 2));
-    expect(post(c, '/v3/maintenance/defragment', '{}', token).body).toBe(errorOf('auth: invalid auth token', 2));
+    expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', token).body).toBe(
+      errorOf('etcdserver: invalid auth token', 16),
+    );
+    expect(post(c, '/v3/auth/user/delete', '{}', token).body).toBe(
+      errorOf('etcdserver: invalid auth token', 16),
+    );
+    expect(post(c, '/v3/maintenance/alarm', '{}', token).body).toBe(
+      errorOf('auth: invalid auth token', 2),
+    );
+    expect(post(c, '/v3/maintenance/defragment', '{}', token).body).toBe(
+      errorOf('auth: invalid auth token', 2),
+    );
   });
 
   it('is not looked at by 3.5', () => {
@@ -81,12 +107,18 @@ describe('a token while users are off', () => {
 });
 
 it('a permission that is missing is told after the role in 3.4, before it in 3.5', () => {
-  expect(post(alone(), '/v3/auth/role/grant', '{"name":"r"}').body).toContain('role name not found');
-  expect(post(alone('3.5'), '/v3/auth/role/grant', '{"name":"r"}').body).toContain('permission not given');
+  expect(post(alone(), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
+    'role name not found',
+  );
+  expect(post(alone('3.5'), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
+    'permission not given',
+  );
 });
 
 describe('an alarm that is raised while auth is on', () => {
-  const withAlarm = (profile: '3.4.23' | '3.5'): { readonly c: TestCluster; readonly asRoot: Headers } => {
+  const withAlarm = (
+    profile: '3.4.23' | '3.5',
+  ): { readonly c: TestCluster; readonly asRoot: Headers } => {
     const c = alone(profile);
     post(c, '/v3/auth/user/add', '{"name":"root","password":"pw"}');
     post(c, '/v3/auth/user/grant', '{"user":"root","role":"root"}');
@@ -97,17 +129,26 @@ describe('an alarm that is raised while auth is on', () => {
     return { c, asRoot };
   };
 
-  it.each(['3.4.23', '3.5'] as const)('takes the place of the checks of permissions until it is gone (%s)', (profile) => {
-    const { c, asRoot } = withAlarm(profile);
-    expect(post(c, '/v3/kv/put', '{"key":"YWI="}').body).toContain('"etcdserver: mvcc: database space exceeded"');
-    expect(post(c, '/v3/kv/deleterange', '{"key":"YWI="}').status).toBe(200);
-    expect(post(c, '/v3/auth/user/get', '{"name":"root"}').body).toContain('"roles":["root"]');
-    expect(post(c, '/v3/auth/role/add', '{"name":"z"}').status).toBe(200);
-    // What is served without the log is checked as ever.
-    expect(post(c, '/v3/kv/range', '{"key":"YWI="}').body).toContain('"etcdserver: user name is empty"');
-    post(c, '/v3/maintenance/alarm', '{"action":"DEACTIVATE","alarm":"NOSPACE"}', asRoot);
-    expect(post(c, '/v3/kv/deleterange', '{"key":"YWI="}').body).toContain('"etcdserver: user name is empty"');
-  });
+  it.each(['3.4.23', '3.5'] as const)(
+    'takes the place of the checks of permissions until it is gone (%s)',
+    (profile) => {
+      const { c, asRoot } = withAlarm(profile);
+      expect(post(c, '/v3/kv/put', '{"key":"YWI="}').body).toContain(
+        '"etcdserver: mvcc: database space exceeded"',
+      );
+      expect(post(c, '/v3/kv/deleterange', '{"key":"YWI="}').status).toBe(200);
+      expect(post(c, '/v3/auth/user/get', '{"name":"root"}').body).toContain('"roles":["root"]');
+      expect(post(c, '/v3/auth/role/add', '{"name":"z"}').status).toBe(200);
+      // What is served without the log is checked as ever.
+      expect(post(c, '/v3/kv/range', '{"key":"YWI="}').body).toContain(
+        '"etcdserver: user name is empty"',
+      );
+      post(c, '/v3/maintenance/alarm', '{"action":"DEACTIVATE","alarm":"NOSPACE"}', asRoot);
+      expect(post(c, '/v3/kv/deleterange', '{"key":"YWI="}').body).toContain(
+        '"etcdserver: user name is empty"',
+      );
+    },
+  );
 });
 
 it('what a nested transaction does is not held against permissions', () => {
@@ -123,7 +164,9 @@ it('what a nested transaction does is not held against permissions', () => {
   const asAlice: Headers = [['Authorization', /"token":"([^"]+)"/.exec(body)?.[1] ?? '']];
   const deletes = '{"request_delete_range":{"key":"YWI="}}';
   expect(post(c, '/v3/kv/txn', `{"success":[${deletes}]}`, asAlice).status).toBe(403);
-  expect(post(c, '/v3/kv/txn', `{"success":[{"request_txn":{"success":[${deletes}]}}]}`, asAlice).status).toBe(200);
+  expect(
+    post(c, '/v3/kv/txn', `{"success":[{"request_txn":{"success":[${deletes}]}}]}`, asAlice).status,
+  ).toBe(200);
 });
 
 describe('the gateway', () => {
@@ -132,9 +175,24 @@ describe('the gateway', () => {
   it.each([
     ['/v3/kv/range', '{"key":[97]}', 200, '{}'],
     ['/v3/kv/range', '{"range_end":[]}', 400, errorOf('etcdserver: key is not provided', 3)],
-    ['/v3/kv/range', '{"key":[256]}', 400, errorOf('json: cannot unmarshal number 256 into Go value of type uint8', 3)],
-    ['/v3/kv/range', '{"key":["a"]}', 400, errorOf('json: cannot unmarshal string into Go value of type uint8', 3)],
-    ['/v3/auth/enable', '\ufeff{}', 400, errorOf("invalid character 'ï' looking for beginning of value", 3)],
+    [
+      '/v3/kv/range',
+      '{"key":[256]}',
+      400,
+      errorOf('json: cannot unmarshal number 256 into Go value of type uint8', 3),
+    ],
+    [
+      '/v3/kv/range',
+      '{"key":["a"]}',
+      400,
+      errorOf('json: cannot unmarshal string into Go value of type uint8', 3),
+    ],
+    [
+      '/v3/auth/enable',
+      '\ufeff{}',
+      400,
+      errorOf("invalid character 'ï' looking for beginning of value", 3),
+    ],
     ['/v3/kv/range', '{"key"é}', 400, errorOf("invalid character 'Ã' after object key", 3)],
     [
       '/v3/kv/range',
@@ -156,11 +214,15 @@ describe('the gateway', () => {
       ['X-HTTP-Method-Override', method],
     ];
     expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', as('get')).status).toBe(405);
-    expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', as('post')).body).toContain('key is not provided');
+    expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', as('post')).body).toContain(
+      'key is not provided',
+    );
   });
 
   it('refuses a timeout that is none', () => {
-    expect(post(c, '/v3/kv/range', '{}', [['Grpc-Timeout', 'x']]).body).toBe(errorOf('invalid grpc-timeout: x', 3));
+    expect(post(c, '/v3/kv/range', '{}', [['Grpc-Timeout', 'x']]).body).toBe(
+      errorOf('invalid grpc-timeout: x', 3),
+    );
     expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', [['Grpc-Timeout', '10S']]).status).toBe(200);
   });
 
@@ -183,9 +245,14 @@ describe('the gateway', () => {
 
 describe('users and roles of the v2 API', () => {
   it('get their directories before something is deleted, too', () => {
-    const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23', settings: { enableV2: true } } }).boot();
+    const c = new TestCluster({
+      nodes: 1,
+      config: { profile: '3.4.23', settings: { enableV2: true } },
+    }).boot();
     const before = c.status(0).applied;
-    expect(ask(c, 'DELETE', '/v2/auth/roles/r', '').body).toBe(`{"message":"auth: Role r doesn't exist."}`);
+    expect(ask(c, 'DELETE', '/v2/auth/roles/r', '').body).toBe(
+      `{"message":"auth: Role r doesn't exist."}`,
+    );
     expect(c.status(0).applied).toBe(before + 5); // three directories, "enabled", the deletion
     expect(ask(c, 'DELETE', '/v2/auth/users/u', '').status).toBe(404);
     expect(c.status(0).applied).toBe(before + 6);
@@ -195,15 +262,23 @@ describe('users and roles of the v2 API', () => {
 describe('numbers in JSON', () => {
   it('that stand in quotes are read as they were written, escapes and all', () => {
     const refused = post(alone(), '/v3/lease/timetolive', String.raw`{"ID":"\u0059Q=="}`);
-    expect(refused).toMatchObject({ status: 400, body: errorOf(String.raw`invalid character '\\' looking for beginning of value`, 3) });
+    expect(refused).toMatchObject({
+      status: 400,
+      body: errorOf(String.raw`invalid character '\\' looking for beginning of value`, 3),
+    });
     expect(post(alone(), '/v3/kv/range', '{"key":"YQ==","limit":" 5 "}').status).toBe(200);
   });
 
   it.each(['-0', '"-0"'])('an unsigned field takes no sign, not even of a zero: %s', (zero) => {
     const message = 'json: cannot unmarshal number -0 into Go value of type uint64';
     const c = alone();
-    expect(post(c, '/v3/cluster/member/promote', `{"ID":${zero}}`)).toMatchObject({ status: 400, body: errorOf(message, 3) });
-    expect(post(c, '/v3/lease/grant', `{"ID":5,"TTL":${zero}}`).body).toContain('"ID":"5","TTL":"2"');
+    expect(post(c, '/v3/cluster/member/promote', `{"ID":${zero}}`)).toMatchObject({
+      status: 400,
+      body: errorOf(message, 3),
+    });
+    expect(post(c, '/v3/lease/grant', `{"ID":5,"TTL":${zero}}`).body).toContain(
+      '"ID":"5","TTL":"2"',
+    );
   });
 });
 
@@ -211,11 +286,17 @@ it('a follower tells at once that the leader knows no member that is to be promo
   const c = new TestCluster({ nodes: 3, config: { profile: '3.4.23' } }).boot();
   const call = c.http((c.leader + 1) % 3, 'POST', '/v3/cluster/member/promote', '{"ID":99}');
   c.run(500 * MS);
-  expect(fromUtf8(concatBytes(c.record(call).messages))).toBe(errorOf('etcdserver: member not found', 5));
+  expect(fromUtf8(concatBytes(c.record(call).messages))).toBe(
+    errorOf('etcdserver: member not found', 5),
+  );
 });
 
 describe('3.5.16', () => {
-  const newer = (): TestCluster => new TestCluster({ nodes: 1, config: { profile: '3.5', settings: { newerGateway: true } } }).boot();
+  const newer = (): TestCluster =>
+    new TestCluster({
+      nodes: 1,
+      config: { profile: '3.5', settings: { newerGateway: true } },
+    }).boot();
   const withAuth = (): TestCluster => {
     const c = newer();
     post(c, '/v3/auth/user/add', '{"name":"root","password":"pw"}');
@@ -229,12 +310,18 @@ describe('3.5.16', () => {
 
   it('lets somebody log in whose token is of no use any more', () => {
     const login = '{"name":"root","password":"pw"}';
-    expect(post(withAuth(), '/v3/auth/authenticate', login, [['Authorization', 'no-such-token.5']]).status).toBe(200);
+    expect(
+      post(withAuth(), '/v3/auth/authenticate', login, [['Authorization', 'no-such-token.5']])
+        .status,
+    ).toBe(200);
   });
 
   it('tells the keys of a lease to those who may read them', () => {
     const c = withAuth();
-    const token = /"token":"([^"]+)"/.exec(post(c, '/v3/auth/authenticate', '{"name":"u","password":"pw"}').body)?.[1] ?? '';
+    const token =
+      /"token":"([^"]+)"/.exec(
+        post(c, '/v3/auth/authenticate', '{"name":"u","password":"pw"}').body,
+      )?.[1] ?? '';
     const remaining = (id: number, keys: boolean, headers: Headers = []): number =>
       post(c, '/v3/lease/timetolive', `{"ID":${id},"keys":${keys}}`, headers).status;
     expect([remaining(7, true), remaining(8, true), remaining(7, false)]).toEqual([400, 400, 200]);
@@ -251,20 +338,31 @@ describe('3.5.16', () => {
   });
 
   it('has no type for a stream without a message', () => {
-    expect(post(newer(), '/v3/lease/keepalive', '{"ID":"x"}').headers).not.toContain('Content-Type');
+    expect(post(newer(), '/v3/lease/keepalive', '{"ID":"x"}').headers).not.toContain(
+      'Content-Type',
+    );
     expect(post(newer(), '/v3/lease/keepalive', '{}').headers).toContain('Content-Type');
   });
 
   it.each([
     ['{"key":"\\ud800"}', 'unexpected EOF'],
     ['{"foo":"\\ud800aaaaaa"}', 'syntax error (line 1:8): invalid escape code "aaaaaa" in string'],
-    ['{"foo":"\\ud800\\u0041aaaaaa"}', 'syntax error (line 1:8): invalid escape code "\\\\u0041" in string'],
-    ['{"foo":"\\udc00\\ud800"}', 'syntax error (line 1:8): invalid escape code "\\\\ud800" in string'],
+    [
+      '{"foo":"\\ud800\\u0041aaaaaa"}',
+      'syntax error (line 1:8): invalid escape code "\\\\u0041" in string',
+    ],
+    [
+      '{"foo":"\\udc00\\ud800"}',
+      'syntax error (line 1:8): invalid escape code "\\\\ud800" in string',
+    ],
     ['{"foo":"\\ud83d\\ude00"}', 'etcdserver: key is not provided'],
   ])('refuses half a character: %s', (body, message) => {
     const answer = post(newer(), '/v3/kv/range', body);
     expect(answer.status).toBe(400);
-    expect(JSON.parse(answer.body)).toMatchObject({ code: 3, message: expect.stringContaining(message) });
+    expect(JSON.parse(answer.body)).toMatchObject({
+      code: 3,
+      message: expect.stringContaining(message),
+    });
   });
 
   it.each([
@@ -286,7 +384,11 @@ describe('a watch that begins in the future', () => {
     ['3.6', false],
   ] as const)('has caught up in %s: %s', (profile, hasProgress) => {
     const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
-    const { body } = post(c, '/v3/watch', '{"create_request":{"key":"YQ==","start_revision":5}}{"progress_request":{}}');
+    const { body } = post(
+      c,
+      '/v3/watch',
+      '{"create_request":{"key":"YQ==","start_revision":5}}{"progress_request":{}}',
+    );
     expect(body).toContain('"created":true');
     expect(body.includes('"watch_id":"-1"')).toBe(hasProgress);
   });

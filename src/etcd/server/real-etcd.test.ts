@@ -24,8 +24,18 @@ interface Recorded {
 }
 
 const OWN: readonly Recorded[] = [
-  { path: '/v3/kv/put', req: { key: 'YQ==', value: 'Yg==' }, status: 200, resp: { header: { revision: '2' } } },
-  { path: '/v3/kv/deleterange', req: { key: 'YQ==' }, status: 200, resp: { header: { revision: '3' }, deleted: '1' } },
+  {
+    path: '/v3/kv/put',
+    req: { key: 'YQ==', value: 'Yg==' },
+    status: 200,
+    resp: { header: { revision: '2' } },
+  },
+  {
+    path: '/v3/kv/deleterange',
+    req: { key: 'YQ==' },
+    status: 200,
+    resp: { header: { revision: '3' }, deleted: '1' },
+  },
   { path: '/v3/kv/range', req: { key: 'YQ==' }, status: 200, resp: { header: { revision: '3' } } },
 ];
 
@@ -38,15 +48,20 @@ function comparable(value: unknown, path: string): unknown {
     for (const field of ['cluster_id', 'member_id', 'raft_term']) delete header[field];
     copy['header'] = header;
   }
-  if (path === '/v3/lease/timetolive' && copy['TTL'] !== undefined && copy['TTL'] !== '-1') copy['TTL'] = 'some';
+  if (path === '/v3/lease/timetolive' && copy['TTL'] !== undefined && copy['TTL'] !== '-1')
+    copy['TTL'] = 'some';
   return copy;
 }
 
-const responseOf = (response: unknown): object => (typeof response === 'object' && response !== null ? response : {});
+const responseOf = (response: unknown): object =>
+  typeof response === 'object' && response !== null ? response : {};
 
 function replay(lines: readonly Recorded[]): void {
   // The recorder asked `/health` once, which is an entry of the log there and no matter here.
-  const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23', preVote: false, clientUrls: ['http://localhost:2379'] } }).boot();
+  const c = new TestCluster({
+    nodes: 1,
+    config: { profile: '3.4.23', preVote: false, clientUrls: ['http://localhost:2379'] },
+  }).boot();
   for (const [i, { path, req, status, resp }] of lines.entries()) {
     if (path === '/v3/maintenance/hash') c.run(500 * MS); // a compaction must have ended
     const method = gatewayMethod(path);
@@ -56,10 +71,18 @@ function replay(lines: readonly Recorded[]): void {
     const answer = c.call<unknown, unknown>(0, method, request.message);
     const error = errorFromStatus(answer.code, answer.message);
     const body: unknown = JSON.parse(
-      error === undefined ? messageToJson(method.responseType, responseOf(answer.response)) : errorBody(error, '3.4'),
+      error === undefined
+        ? messageToJson(method.responseType, responseOf(answer.response))
+        : errorBody(error, '3.4'),
     );
-    const got = { status: error === undefined ? 200 : httpStatus(error.code), body: comparable(body, path) };
-    expect(got, `line ${i + 1}: ${path} ${JSON.stringify(req)}`).toEqual({ status, body: comparable(resp, path) });
+    const got = {
+      status: error === undefined ? 200 : httpStatus(error.code),
+      body: comparable(body, path),
+    };
+    expect(got, `line ${i + 1}: ${path} ${JSON.stringify(req)}`).toEqual({
+      status,
+      body: comparable(resp, path),
+    });
   }
 }
 

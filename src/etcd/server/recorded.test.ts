@@ -42,7 +42,9 @@ describe('one member alone answers as 3.4.23 was recorded', () => {
       .filter((text) => text.trim() !== '' && !text.startsWith('#'));
     for (const exchange of nonEmpty(exchanges, `requests in ${file}`)) {
       const [request = '', ...answer] = exchange.replace(/\n+$/, '').split(' => ');
-      expect(`${request} => ${play(c, request, tokens)}`).toBe(`${request} => ${answer.join(' => ')}`);
+      expect(`${request} => ${play(c, request, tokens)}`).toBe(
+        `${request} => ${answer.join(' => ')}`,
+      );
     }
   });
 });

@@ -4,7 +4,9 @@ import { decodeTrace, TraceWriter } from '#etcd/trace/event.ts';
 
 test('blocks that were taken stay as they are, whatever is written after them', () => {
   const writer = new TraceWriter(1, 1);
-  const reasons = Array.from({ length: 200 }, (_, i) => `${i}`.padEnd(i % 50 === 7 ? 20_000 : i, 'x'));
+  const reasons = Array.from({ length: 200 }, (_, i) =>
+    `${i}`.padEnd(i % 50 === 7 ? 20_000 : i, 'x'),
+  );
   const blocks = reasons.map((reason) => {
     writer.emit('member-crashed', simTime(0), NO_EVENT, { member: 1, reason });
     return writer.take();

@@ -65,11 +65,30 @@ export const TRACE_SCHEMA = {
   /** A Raft message left the member; the message's id in all later events is this event's id. */
   'message-sent': {
     kind: 101,
-    fields: { to: 'id', message: 't', term: 'u', logTerm: 'u', index: 'u', entries: 'u', commit: 'u', reject: 'f', bytes: 'u' },
+    fields: {
+      to: 'id',
+      message: 't',
+      term: 'u',
+      logTerm: 'u',
+      index: 'u',
+      entries: 'u',
+      commit: 'u',
+      reject: 'f',
+      bytes: 'u',
+    },
   },
   'save-submitted': {
     kind: 110,
-    fields: { op: 'u', bytes: 'u', entries: 'u', lastIndex: 'u', term: 'u', vote: 'id', commit: 'u', sync: 'f' },
+    fields: {
+      op: 'u',
+      bytes: 'u',
+      entries: 'u',
+      lastIndex: 'u',
+      term: 'u',
+      vote: 'id',
+      commit: 'u',
+      sync: 'f',
+    },
   },
   'save-completed': { kind: 111, fields: { op: 'u' } },
   'tick-lost': { kind: 112, fields: { op: 'u' } },
@@ -77,19 +96,40 @@ export const TRACE_SCHEMA = {
   'snapshot-taken': { kind: 114, fields: { index: 'u', bytes: 'u' } },
   'snapshot-applied': { kind: 115, fields: { index: 'u', bytes: 'u' } },
   'log-compacted': { kind: 116, fields: { index: 'u' } },
-  recovered: { kind: 117, fields: { snapshotIndex: 'u', entries: 'u', lastIndex: 'u', term: 'u', commit: 'u' } },
+  recovered: {
+    kind: 117,
+    fields: { snapshotIndex: 'u', entries: 'u', lastIndex: 'u', term: 'u', commit: 'u' },
+  },
   /**
    * A committed entry changed the state machine. `what` is a short word (put, delete, txn, conf-change, …), `key` its
    * first key.
    */
-  applied: { kind: 120, fields: { index: 'u', term: 'u', what: 't', key: 'b', revision: 'u', request: 'id' } },
-  'request-received': { kind: 130, fields: { client: 'u', call: 'u', method: 't', key: 'b', bytes: 'u' } },
-  'request-proposed': { kind: 131, fields: { client: 'u', call: 'u', request: 'id', forwarded: 'f', to: 'id' } },
+  applied: {
+    kind: 120,
+    fields: { index: 'u', term: 'u', what: 't', key: 'b', revision: 'u', request: 'id' },
+  },
+  'request-received': {
+    kind: 130,
+    fields: { client: 'u', call: 'u', method: 't', key: 'b', bytes: 'u' },
+  },
+  'request-proposed': {
+    kind: 131,
+    fields: { client: 'u', call: 'u', request: 'id', forwarded: 'f', to: 'id' },
+  },
   'read-waiting': { kind: 132, fields: { client: 'u', call: 'u', request: 'id' } },
   'read-confirmed': { kind: 133, fields: { request: 'id', index: 'u' } },
-  'request-answered': { kind: 134, fields: { client: 'u', call: 'u', code: 'u', message: 't', revision: 'u' } },
-  'watch-created': { kind: 140, fields: { client: 'u', call: 'u', watch: 'u', key: 'b', rangeEnd: 'b', startRevision: 'u' } },
-  'watch-delivered': { kind: 141, fields: { client: 'u', call: 'u', watch: 'u', events: 'u', revision: 'u' } },
+  'request-answered': {
+    kind: 134,
+    fields: { client: 'u', call: 'u', code: 'u', message: 't', revision: 'u' },
+  },
+  'watch-created': {
+    kind: 140,
+    fields: { client: 'u', call: 'u', watch: 'u', key: 'b', rangeEnd: 'b', startRevision: 'u' },
+  },
+  'watch-delivered': {
+    kind: 141,
+    fields: { client: 'u', call: 'u', watch: 'u', events: 'u', revision: 'u' },
+  },
   'watch-cancelled': { kind: 142, fields: { client: 'u', call: 'u', watch: 'u', reason: 't' } },
   /** One line of etcd's log: level 0 debug … 4 fatal; `line` is the stable id of the message, `fields` plain data. */
   log: { kind: 150, fields: { level: 'u', logger: 't', line: 'u', message: 't', fields: 'b' } },
@@ -102,11 +142,17 @@ export const TRACE_SCHEMA = {
   'process-output': { kind: 203, fields: { process: 't', stderr: 'f', data: 'b' } },
   /** A program changed the machine's files: `what` is write, append, remove, mkdir or rename. */
   'file-changed': { kind: 204, fields: { process: 't', what: 't', path: 't', bytes: 'u' } },
-  'call-opened': { kind: 210, fields: { process: 't', call: 'u', endpoint: 't', method: 't', body: 'b' } },
+  'call-opened': {
+    kind: 210,
+    fields: { process: 't', call: 'u', endpoint: 't', method: 't', body: 'b' },
+  },
   'call-sent': { kind: 211, fields: { process: 't', call: 'u', bytes: 'u' } },
   'call-cancelled': { kind: 212, fields: { process: 't', call: 'u' } },
   'call-ended': { kind: 213, fields: { process: 't', call: 'u', code: 'u', message: 't' } },
-} as const satisfies Record<string, { readonly kind: number; readonly fields: Readonly<Record<string, FieldType>> }>;
+} as const satisfies Record<
+  string,
+  { readonly kind: number; readonly fields: Readonly<Record<string, FieldType>> }
+>;
 
 type Schema = typeof TRACE_SCHEMA;
 export type TraceKind = keyof Schema;
@@ -127,7 +173,12 @@ export type TraceFields<K extends TraceKind> = {
 
 /** A decoded event, discriminated by `type`. */
 export type TraceEvent = {
-  [K in TraceKind]: { readonly type: K; readonly id: EventId; readonly cause: EventId; readonly at: SimTime } & TraceFields<K>;
+  [K in TraceKind]: {
+    readonly type: K;
+    readonly id: EventId;
+    readonly cause: EventId;
+    readonly at: SimTime;
+  } & TraceFields<K>;
 }[TraceKind];
 
 /** A row of the schema. All are of one shape, which the rows as they are written are not. */

@@ -44,7 +44,15 @@ const TEXTS: Readonly<Record<V2Code, string>> = {
   401: 'The event in requested index is outdated and cleared',
 };
 
-const STATUSES: Readonly<Partial<Record<V2Code, number>>> = { 100: 404, 101: 412, 102: 403, 105: 412, 108: 403, 110: 401, 300: 500 };
+const STATUSES: Readonly<Partial<Record<V2Code, number>>> = {
+  100: 404,
+  101: 412,
+  102: 403,
+  105: 412,
+  108: 403,
+  110: 401,
+  300: 500,
+};
 
 /** What a request failed with; plain data. */
 export interface V2Error {
@@ -55,7 +63,11 @@ export interface V2Error {
   readonly index: number;
 }
 
-export const v2Error = (code: V2Code, cause: string, index = 0): V2Error => ({ code, cause, index });
+export const v2Error = (code: V2Code, cause: string, index = 0): V2Error => ({
+  code,
+  cause,
+  index,
+});
 
 /** HTTP status. */
 export const v2Status = (error: V2Error): number => STATUSES[error.code] ?? 400;

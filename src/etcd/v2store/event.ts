@@ -6,7 +6,16 @@
 import { civilDate } from '#base/calendar.ts';
 import { goTextJson } from '#etcd/v2store/go-text.ts';
 
-export const ACTIONS = ['get', 'create', 'set', 'update', 'delete', 'compareAndSwap', 'compareAndDelete', 'expire'] as const;
+export const ACTIONS = [
+  'get',
+  'create',
+  'set',
+  'update',
+  'delete',
+  'compareAndSwap',
+  'compareAndDelete',
+  'expire',
+] as const;
 export type Action = (typeof ACTIONS)[number];
 
 /** A node at the time of an event. */
@@ -36,7 +45,8 @@ export interface V2Event {
 }
 
 /** A new node came to be: HTTP answers 201. */
-export const isCreated = ({ action, prevNode }: V2Event): boolean => action === 'create' || (action === 'set' && prevNode === undefined);
+export const isCreated = ({ action, prevNode }: V2Event): boolean =>
+  action === 'create' || (action === 'set' && prevNode === undefined);
 
 const NANOS = 1_000_000_000n;
 const DAY_SECONDS = 86_400n;
@@ -64,7 +74,8 @@ function nodeJson(node: NodeView, prefix: string): string {
   if (node.dir) parts.push('"dir":true');
   if (node.expiration !== 0n) parts.push(`"expiration":"${rfc3339(node.expiration)}"`);
   if (node.ttl !== 0) parts.push(`"ttl":${node.ttl}`);
-  if (node.nodes !== undefined && node.nodes.length > 0) parts.push(`"nodes":[${node.nodes.map((n) => nodeJson(n, prefix)).join(',')}]`);
+  if (node.nodes !== undefined && node.nodes.length > 0)
+    parts.push(`"nodes":[${node.nodes.map((n) => nodeJson(n, prefix)).join(',')}]`);
   if (node.modifiedIndex !== 0) parts.push(`"modifiedIndex":${node.modifiedIndex}`);
   if (node.createdIndex !== 0) parts.push(`"createdIndex":${node.createdIndex}`);
   return `{${parts.join(',')}}`;
@@ -75,8 +86,15 @@ function nodeJson(node: NodeView, prefix: string): string {
  * @param prefix left out of keys, such as `/1`
  * @param isBare only the action: `noValueOnSuccess`
  */
-export function eventJson({ action, node, prevNode }: V2Event, prefix: string, isBare = false): string {
-  if (isBare && (action === 'set' || action === 'compareAndSwap' || action === 'create' || action === 'update'))
+export function eventJson(
+  { action, node, prevNode }: V2Event,
+  prefix: string,
+  isBare = false,
+): string {
+  if (
+    isBare &&
+    (action === 'set' || action === 'compareAndSwap' || action === 'create' || action === 'update')
+  )
     return `{"action":"${action}"}`;
   const before = prevNode === undefined ? '' : `,"prevNode":${nodeJson(prevNode, prefix)}`;
   return `{"action":"${action}","node":${nodeJson(node, prefix)}${before}}`;

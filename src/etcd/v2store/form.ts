@@ -12,8 +12,12 @@ const FORM_BYTES_MAX = 10 * 1024 * 1024;
 /** Values by name, in their order; those of the body come before those of the query. */
 export type Form = ReadonlyMap<string, readonly string[]>;
 
-export type FormResult = { readonly ok: true; readonly form: Form } | { readonly ok: false; readonly message: string };
-type Unescaped = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly message: string };
+export type FormResult =
+  | { readonly ok: true; readonly form: Form }
+  | { readonly ok: false; readonly message: string };
+type Unescaped =
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly message: string };
 
 const PERCENT = 0x25;
 const PLUS = 0x2b;
@@ -31,7 +35,11 @@ function unescape(bytes: Bytes, plusIsSpace: boolean): Unescaped {
     const byte = bytes[i] ?? 0;
     if (byte === PERCENT) {
       const [high, low] = [hexDigit(bytes[i + 1]), hexDigit(bytes[i + 2])];
-      if (high < 0 || low < 0) return { ok: false, message: `invalid URL escape ${goQuoteBytes(bytes.subarray(i, i + 3))}` };
+      if (high < 0 || low < 0)
+        return {
+          ok: false,
+          message: `invalid URL escape ${goQuoteBytes(bytes.subarray(i, i + 3))}`,
+        };
       out.push(high * 16 + low);
       i += 2;
     } else out.push(plusIsSpace && byte === PLUS ? SPACE : byte);
@@ -54,7 +62,9 @@ export function encodePath(path: string): string {
   let out = '';
   for (const byte of bytesOfText(path)) {
     const ch = String.fromCharCode(byte);
-    out += /[A-Za-z0-9$&+,/:;=@._~-]/.test(ch) ? ch : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
+    out += /[A-Za-z0-9$&+,/:;=@._~-]/.test(ch)
+      ? ch
+      : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
   }
   return out;
 }
@@ -103,7 +113,8 @@ interface FormRequest {
 export function parseForm({ method, query, contentType, body }: FormRequest): FormResult {
   const form = new Map<string, string[]>();
   let message = '';
-  const isForm = contentType.split(';')[0]?.trim().toLowerCase() === 'application/x-www-form-urlencoded';
+  const isForm =
+    contentType.split(';')[0]?.trim().toLowerCase() === 'application/x-www-form-urlencoded';
   if (isForm && (method === 'POST' || method === 'PUT' || method === 'PATCH')) {
     message = body.length > FORM_BYTES_MAX ? 'http: POST too large' : readQuery(body, form);
   }

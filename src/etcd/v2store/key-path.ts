@@ -11,7 +11,9 @@ export function cleanKey(path: string): string {
 }
 
 /** The segments of a clean path; none for `/`. */
-export const segmentsOf = (path: string): readonly string[] => (path === '/' ? [] : path.slice(1).split('/'));
+export const segmentsOf = (path: string): readonly string[] =>
+  path === '/' ? [] : path.slice(1).split('/');
 
 /** A name below a path. */
-export const joinKey = (path: string, name: string): string => (path === '/' ? `/${name}` : `${path}/${name}`);
+export const joinKey = (path: string, name: string): string =>
+  path === '/' ? `/${name}` : `${path}/${name}`;

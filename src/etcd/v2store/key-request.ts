@@ -32,7 +32,9 @@ export interface KeyRequest {
   readonly noValueOnSuccess: boolean;
 }
 
-export type KeyRequestResult = { readonly ok: true; readonly request: KeyRequest } | { readonly ok: false; readonly error: V2Error };
+export type KeyRequestResult =
+  | { readonly ok: true; readonly request: KeyRequest }
+  | { readonly ok: false; readonly error: V2Error };
 
 const UINT64_MAX = 2n ** 64n - 1n;
 
@@ -89,7 +91,8 @@ class Fields {
 export function parseKeyRequest(method: string, path: string, form: Form): KeyRequestResult {
   const fields = new Fields(form);
   const key = cleanKey(path);
-  if (segmentsOf(key).length > DEPTH_MAX) fields.fail(V2Code.InvalidForm, `the key is deeper than ${DEPTH_MAX} levels`);
+  if (segmentsOf(key).length > DEPTH_MAX)
+    fields.fail(V2Code.InvalidForm, `the key is deeper than ${DEPTH_MAX} levels`);
   const prevIndex = fields.index('prevIndex');
   const waitIndex = fields.index('waitIndex');
   const recursive = fields.flag('recursive');
@@ -98,18 +101,26 @@ export function parseKeyRequest(method: string, path: string, form: Form): KeyRe
   const dir = fields.flag('dir');
   const quorum = fields.flag('quorum');
   const stream = fields.flag('stream');
-  if (wait && method !== 'GET') fields.fail(V2Code.InvalidField, '"wait" can only be used with GET requests');
+  if (wait && method !== 'GET')
+    fields.fail(V2Code.InvalidField, '"wait" can only be used with GET requests');
   const prevValue = fields.text('prevValue');
-  if (fields.has('prevValue') && prevValue === '') fields.fail(V2Code.PrevValueRequired, '"prevValue" cannot be empty');
+  if (fields.has('prevValue') && prevValue === '')
+    fields.fail(V2Code.PrevValueRequired, '"prevValue" cannot be empty');
   const noValueOnSuccess = fields.flag('noValueOnSuccess');
   const ttl = fields.text('ttl') === '' ? undefined : parseUint(fields.text('ttl'));
-  if (fields.text('ttl') !== '' && ttl === undefined) fields.fail(V2Code.TtlNotANumber, 'invalid value for "ttl"');
+  if (fields.text('ttl') !== '' && ttl === undefined)
+    fields.fail(V2Code.TtlNotANumber, 'invalid value for "ttl"');
   const prevExist = fields.optionalFlag('prevExist', 'prevExist');
   const refresh = fields.optionalFlag('refresh', 'refresh');
   const value = fields.text('value');
-  if (refresh === true && value !== '') fields.fail(V2Code.RefreshValue, 'A value was provided on a refresh');
-  if (refresh === true && ttl === undefined) fields.fail(V2Code.RefreshTtlRequired, 'No TTL value set');
+  if (refresh === true && value !== '')
+    fields.fail(V2Code.RefreshValue, 'A value was provided on a refresh');
+  if (refresh === true && ttl === undefined)
+    fields.fail(V2Code.RefreshTtlRequired, 'No TTL value set');
   if (fields.error !== undefined) return { ok: false, error: fields.error };
   const switches = { dir, wait, recursive, sorted, quorum, stream, refresh, noValueOnSuccess };
-  return { ok: true, request: { method, key, value, prevValue, prevIndex, prevExist, ttl, waitIndex, ...switches } };
+  return {
+    ok: true,
+    request: { method, key, value, prevValue, prevIndex, prevExist, ttl, waitIndex, ...switches },
+  };
 }

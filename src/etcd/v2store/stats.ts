@@ -21,7 +21,11 @@ const NAMES = [
 ] as const;
 type StatName = (typeof NAMES)[number];
 /** What is counted as success and failure. */
-export type StatFamily = StatName extends infer N ? (N extends `${infer F}Success` ? F : never) : never;
+export type StatFamily = StatName extends infer N
+  ? N extends `${infer F}Success`
+    ? F
+    : never
+  : never;
 
 /** Mutable; owned by the store. */
 export class StoreStats {
@@ -42,7 +46,8 @@ export class StoreStats {
 
   /** @param what `replicated`: without the reads, which each member counts for itself */
   save(w: Writer, what: 'replicated' | 'all'): void {
-    for (const name of NAMES) w.varint(what === 'replicated' && name.startsWith('gets') ? 0 : this.get(name));
+    for (const name of NAMES)
+      w.varint(what === 'replicated' && name.startsWith('gets') ? 0 : this.get(name));
   }
 
   /** @throws DecodeError */

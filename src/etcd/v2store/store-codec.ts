@@ -33,7 +33,15 @@ function readView(r: Reader): NodeView {
   const key = readText(r);
   const dir = r.bool();
   const value = r.bool() ? { value: readText(r) } : {};
-  return { key, ...value, dir, expiration: readTime(r), ttl: Number(readTime(r)), modifiedIndex: r.varint(), createdIndex: r.varint() };
+  return {
+    key,
+    ...value,
+    dir,
+    expiration: readTime(r),
+    ttl: Number(readTime(r)),
+    modifiedIndex: r.varint(),
+    createdIndex: r.varint(),
+  };
 }
 
 function writeEvent(w: Writer, event: V2Event): void {
@@ -55,7 +63,10 @@ function readEvent(r: Reader): V2Event {
 }
 
 function writeNode(w: Writer, node: TreeNode): void {
-  writeText(w, node.name).varint(node.createdIndex).varint(node.modifiedIndex).bool(isDirectory(node));
+  writeText(w, node.name)
+    .varint(node.createdIndex)
+    .varint(node.modifiedIndex)
+    .bool(isDirectory(node));
   writeTime(w, node.expiration);
   if (node.children === undefined) {
     writeText(w, node.value);
@@ -71,7 +82,15 @@ function readNode(r: Reader, parent: TreeNode | undefined, expiring: Set<TreeNod
   const modifiedIndex = r.varint();
   const children = r.bool() ? new Map<string, TreeNode>() : undefined;
   const expiration = readTime(r);
-  const node: TreeNode = { name, parent, createdIndex, modifiedIndex, expiration, value: '', children };
+  const node: TreeNode = {
+    name,
+    parent,
+    createdIndex,
+    modifiedIndex,
+    expiration,
+    value: '',
+    children,
+  };
   if (expiration !== 0n) expiring.add(node);
   if (children === undefined) node.value = readText(r);
   else
@@ -84,7 +103,11 @@ function readNode(r: Reader, parent: TreeNode | undefined, expiring: Set<TreeNod
 
 function writeWatcher(w: Writer, watcher: Watcher): void {
   writeText(w.varint(watcher.id), watcher.path).bool(watcher.recursive).bool(watcher.stream);
-  w.u64(watcher.sinceIndex).varint(watcher.startIndex).bool(watcher.isWaiting).bool(watcher.isClosed).varint(watcher.queue.length);
+  w.u64(watcher.sinceIndex)
+    .varint(watcher.startIndex)
+    .bool(watcher.isWaiting)
+    .bool(watcher.isClosed)
+    .varint(watcher.queue.length);
   for (const event of watcher.queue) writeEvent(w, event);
 }
 

@@ -9,8 +9,12 @@ const NOW = 1_704_067_200_000_000_000n;
 const SECOND = 1_000_000_000n;
 const store = (): V2Store => new V2Store(['/0', '/1']);
 const file = (value: string, lifetime: Lifetime = FOREVER) => ({ dir: false, value, lifetime });
-const text = (result: V2Result): string => (result.ok ? eventJson(result.event, '/1') : `${result.error.code} ${result.error.cause}`);
-const until = (seconds: bigint): Lifetime => ({ expiration: NOW + seconds * SECOND, refresh: false });
+const text = (result: V2Result): string =>
+  result.ok ? eventJson(result.event, '/1') : `${result.error.code} ${result.error.cause}`;
+const until = (seconds: bigint): Lifetime => ({
+  expiration: NOW + seconds * SECOND,
+  refresh: false,
+});
 const all = { recursive: true, sorted: true };
 
 /** The simplest store that could be: full paths of files and directories with what each says. */
@@ -44,7 +48,8 @@ class Model {
 
   put(path: string, value: string | undefined): void {
     const names = path.split('/').slice(1);
-    for (let i = 1; i < names.length; i++) this.values.set(`/${names.slice(0, i).join('/')}`, undefined);
+    for (let i = 1; i < names.length; i++)
+      this.values.set(`/${names.slice(0, i).join('/')}`, undefined);
     this.values.set(path, value);
   }
 
@@ -92,7 +97,12 @@ const action = fc.oneof(
   fc.record({ type: fc.constant('set' as const), path, value, dir: fc.boolean() }),
   fc.record({ type: fc.constant('create' as const), path, value, dir: fc.boolean() }),
   fc.record({ type: fc.constant('swap' as const), path, before: value, value }),
-  fc.record({ type: fc.constant('delete' as const), path, dir: fc.boolean(), recursive: fc.boolean() }),
+  fc.record({
+    type: fc.constant('delete' as const),
+    path,
+    dir: fc.boolean(),
+    recursive: fc.boolean(),
+  }),
 );
 
 describe('the tree', () => {
@@ -106,14 +116,22 @@ describe('the tree', () => {
           let result: V2Result;
           let expected: string;
           if (a.type === 'swap') {
-            result = real.compareAndSwap(a.path, { prevValue: a.before, prevIndex: 0n }, { value: a.value, lifetime: FOREVER }, NOW);
+            result = real.compareAndSwap(
+              a.path,
+              { prevValue: a.before, prevIndex: 0n },
+              { value: a.value, lifetime: FOREVER },
+              NOW,
+            );
             expected = model.swap(a.path, a.before, a.value);
           } else if (a.type === 'delete') {
             result = real.delete(a.path, a, NOW);
             expected = model.delete(a.path, a.dir, a.recursive);
           } else {
             const creation = { dir: a.dir, value: a.value, lifetime: FOREVER };
-            result = a.type === 'set' ? real.set(a.path, creation, NOW) : real.create(a.path, false, creation, NOW);
+            result =
+              a.type === 'set'
+                ? real.set(a.path, creation, NOW)
+                : real.create(a.path, false, creation, NOW);
             expected = model[a.type](a.path, a.dir ? undefined : a.value);
           }
           expect(result.ok ? 'ok' : `${result.error.code} ${result.error.cause}`).toBe(expected);
@@ -150,7 +168,9 @@ describe('the tree', () => {
   it('names in-order keys by the index that they get', () => {
     const s = store();
     s.set('/1/a', file('x'), NOW);
-    expect(text(s.create('/1/q', true, file('job'), NOW))).toContain('"key":"/q/00000000000000000002"');
+    expect(text(s.create('/1/q', true, file('job'), NOW))).toContain(
+      '"key":"/q/00000000000000000002"',
+    );
   });
 });
 
@@ -196,7 +216,9 @@ describe('what expires', () => {
     s.set('/1/a', file('x', until(5n)), NOW);
     expect(text(s.get('/1/a', all, NOW + 1n))).toContain('"ttl":5');
     expect(text(s.get('/1/a', all, NOW + 5n * SECOND + 1n))).not.toContain('ttl');
-    const { watcher } = s.watch('/1/a', { recursive: false, stream: false }, 0n) as { watcher: { queue: readonly unknown[] } };
+    const { watcher } = s.watch('/1/a', { recursive: false, stream: false }, 0n) as {
+      watcher: { queue: readonly unknown[] };
+    };
     s.set('/1/a', file('', { expiration: NOW + 9n * SECOND, refresh: true }), NOW);
     expect(watcher.queue).toEqual([]);
     expect(text(s.get('/1/a', all, NOW))).toContain('"value":"x"');
@@ -204,7 +226,12 @@ describe('what expires', () => {
 });
 
 describe('watchers', () => {
-  const watcher = (s: V2Store, key: string, options: { recursive: boolean; stream: boolean }, since = 0n) => {
+  const watcher = (
+    s: V2Store,
+    key: string,
+    options: { recursive: boolean; stream: boolean },
+    since = 0n,
+  ) => {
     const result = s.watch(key, options, since);
     if (!result.ok) throw new Error(result.error.cause);
     return result.watcher;
@@ -224,7 +251,11 @@ describe('watchers', () => {
     const s = store();
     for (let i = 1; i <= 1100; i++) s.set('/1/x', file(`${i}`), NOW);
     const refused = s.watch('/1/a', one, 100n);
-    expect(!refused.ok && refused.error).toEqual({ code: 401, cause: 'the requested history has been cleared [101/100]', index: 1100 });
+    expect(!refused.ok && refused.error).toEqual({
+      code: 401,
+      cause: 'the requested history has been cleared [101/100]',
+      index: 1100,
+    });
     expect(watcher(s, '/1/x', one, 101n).queue[0]?.node.value).toBe('101');
   });
 

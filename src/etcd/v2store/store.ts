@@ -9,11 +9,24 @@ import type { Action, NodeView, V2Event } from '#etcd/v2store/event.ts';
 import { compareText } from '#etcd/v2store/go-text.ts';
 import { cleanKey, joinKey, segmentsOf } from '#etcd/v2store/key-path.ts';
 import { StoreStats, type StatFamily } from '#etcd/v2store/stats.ts';
-import { isDirectory, listingOf, newDirectory, newFile, pathOf, viewOf, type Listing, type TreeNode } from '#etcd/v2store/tree.ts';
+import {
+  isDirectory,
+  listingOf,
+  newDirectory,
+  newFile,
+  pathOf,
+  viewOf,
+  type Listing,
+  type TreeNode,
+} from '#etcd/v2store/tree.ts';
 import { WatcherHub, type WatchOptions, type WatchResult } from '#etcd/v2store/watcher-hub.ts';
 
-export type V2Result = { readonly ok: true; readonly event: V2Event } | { readonly ok: false; readonly error: V2Error };
-type Found = { readonly ok: true; readonly node: TreeNode } | { readonly ok: false; readonly code: V2Code; readonly cause: string };
+export type V2Result =
+  | { readonly ok: true; readonly event: V2Event }
+  | { readonly ok: false; readonly error: V2Error };
+type Found =
+  | { readonly ok: true; readonly node: TreeNode }
+  | { readonly ok: false; readonly code: V2Code; readonly cause: string };
 
 /** When a key goes, and whether that is all that changes. */
 export interface Lifetime {
@@ -59,7 +72,10 @@ export class V2Store {
     this.#readOnly = new Set(['/', ...namespaces]);
     for (const path of namespaces) {
       const name = path.slice(1);
-      this.root.children?.set(name, newDirectory({ name, parent: this.root, index: 0, expiration: 0n }));
+      this.root.children?.set(
+        name,
+        newDirectory({ name, parent: this.root, index: 0, expiration: 0n }),
+      );
     }
   }
 
@@ -68,7 +84,12 @@ export class V2Store {
     const path = cleanKey(key);
     const at = this.#find(path);
     if (!at.ok) return this.#refuse('gets', at.code, at.cause);
-    return this.#done('gets', { action: 'get', node: listingOf(at.node, path, listing, now), etcdIndex: this.index, isRefresh: false });
+    return this.#done('gets', {
+      action: 'get',
+      node: listingOf(at.node, path, listing, now),
+      etcdIndex: this.index,
+      isRefresh: false,
+    });
   }
 
   /** A node and all below it, for a drawing: no counter of reads moves. */
@@ -83,7 +104,8 @@ export class V2Store {
     const { lifetime } = creation;
     const path = cleanKey(key);
     const before = this.#find(path);
-    if (!before.ok && (before.code !== V2Code.KeyNotFound || lifetime.refresh)) return this.#refuse('sets', before.code, before.cause);
+    if (!before.ok && (before.code !== V2Code.KeyNotFound || lifetime.refresh))
+      return this.#refuse('sets', before.code, before.cause);
     const refusal = this.#refuseToMake(path, before, true);
     if (refusal !== undefined) return this.#refuse('sets', refusal.code, refusal.cause);
     const value = lifetime.refresh && before.ok ? before.node.value : creation.value;
@@ -95,7 +117,9 @@ export class V2Store {
 
   /** Makes a key that must not be there. @param unique below `key`, by a name that follows all those before */
   create(key: string, unique: boolean, creation: Creation, now: bigint): V2Result {
-    const path = cleanKey(unique ? `${key}/${`${this.index + 1}`.padStart(UNIQUE_DIGITS, '0')}` : key);
+    const path = cleanKey(
+      unique ? `${key}/${`${this.index + 1}`.padStart(UNIQUE_DIGITS, '0')}` : key,
+    );
     const before = this.#find(path);
     // A file on the way counts twice, as in etcd.
     if (!before.ok && before.code === V2Code.NotDir) this.stats.inc('setsFail');
@@ -109,28 +133,48 @@ export class V2Store {
    * tells the new one.
    * @param takesDirectories false: it fails with them, as 3.5 does
    */
-  update(key: string, value: string, lifetime: Lifetime, now: bigint, takesDirectories = true): V2Result {
+  update(
+    key: string,
+    value: string,
+    lifetime: Lifetime,
+    now: bigint,
+    takesDirectories = true,
+  ): V2Result {
     const path = cleanKey(key);
     if (this.#readOnly.has(path)) return this.#refuseUncounted('update', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
     if (!at.ok) return this.#refuse('update', at.code, at.cause);
     const { node } = at;
-    if (isDirectory(node) && value !== '') return this.#refuseUncounted('update', V2Code.NotFile, path);
+    if (isDirectory(node) && value !== '')
+      return this.#refuseUncounted('update', V2Code.NotFile, path);
     if (isDirectory(node) && !takesDirectories) {
       this.stats.inc('updateSuccess');
-      return { ok: false, error: v2Error(V2Code.RaftInternal, `nodePath ${path} : Not a file ()`, 0) };
+      return {
+        ok: false,
+        error: v2Error(V2Code.RaftInternal, `nodePath ${path} : Not a file ()`, 0),
+      };
     }
     const prevNode = viewOf(node, path, now);
     this.index++;
     if (!isDirectory(node)) this.#write(node, lifetime.refresh ? node.value : value);
     this.#setExpiration(node, lifetime.expiration);
-    return this.#tell('update', { action: 'update', node: this.#changed(node, path, now), prevNode, ...this.#now() }, lifetime);
+    return this.#tell(
+      'update',
+      { action: 'update', node: this.#changed(node, path, now), prevNode, ...this.#now() },
+      lifetime,
+    );
   }
 
   /** Changes a file if it is as expected. */
-  compareAndSwap(key: string, expected: Comparison, { value, lifetime }: Omit<Creation, 'dir'>, now: bigint): V2Result {
+  compareAndSwap(
+    key: string,
+    expected: Comparison,
+    { value, lifetime }: Omit<Creation, 'dir'>,
+    now: bigint,
+  ): V2Result {
     const path = cleanKey(key);
-    if (this.#readOnly.has(path)) return this.#refuseUncounted('compareAndSwap', V2Code.RootReadOnly, '/');
+    if (this.#readOnly.has(path))
+      return this.#refuseUncounted('compareAndSwap', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
     if (!at.ok) return this.#refuse('compareAndSwap', at.code, at.cause);
     const { node } = at;
@@ -141,19 +185,30 @@ export class V2Store {
     this.index++;
     this.#write(node, lifetime.refresh ? node.value : value);
     this.#setExpiration(node, lifetime.expiration);
-    const event: V2Event = { action: 'compareAndSwap', node: this.#changed(node, path, now), prevNode, ...this.#now() };
+    const event: V2Event = {
+      action: 'compareAndSwap',
+      node: this.#changed(node, path, now),
+      prevNode,
+      ...this.#now(),
+    };
     return this.#tell('compareAndSwap', event, lifetime);
   }
 
   /** Removes a file, an empty directory (`dir`), or a directory with all that is in it (`recursive`). */
-  delete(key: string, { dir, recursive }: { readonly dir: boolean; readonly recursive: boolean }, now: bigint): V2Result {
+  delete(
+    key: string,
+    { dir, recursive }: { readonly dir: boolean; readonly recursive: boolean },
+    now: bigint,
+  ): V2Result {
     const path = cleanKey(key);
     if (this.#readOnly.has(path)) return this.#refuseUncounted('delete', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
     if (!at.ok) return this.#refuse('delete', at.code, at.cause);
     const { children } = at.node;
-    if (children !== undefined && !dir && !recursive) return this.#refuse('delete', V2Code.NotFile, path);
-    if (children !== undefined && !recursive && children.size > 0) return this.#refuse('delete', V2Code.DirNotEmpty, path);
+    if (children !== undefined && !dir && !recursive)
+      return this.#refuse('delete', V2Code.NotFile, path);
+    if (children !== undefined && !recursive && children.size > 0)
+      return this.#refuse('delete', V2Code.DirNotEmpty, path);
     return this.#done('delete', this.#remove('delete', at.node, path, now));
   }
 
@@ -162,18 +217,23 @@ export class V2Store {
     const path = cleanKey(key);
     const at = this.#find(path);
     if (!at.ok) return this.#refuse('compareAndDelete', at.code, at.cause);
-    if (isDirectory(at.node)) return this.#refuseUncounted('compareAndDelete', V2Code.NotFile, path);
+    if (isDirectory(at.node))
+      return this.#refuseUncounted('compareAndDelete', V2Code.NotFile, path);
     const difference = differenceOf(at.node, expected);
-    if (difference !== '') return this.#refuseUncounted('compareAndDelete', V2Code.TestFailed, difference);
+    if (difference !== '')
+      return this.#refuseUncounted('compareAndDelete', V2Code.TestFailed, difference);
     return this.#done('compareAndDelete', this.#remove('compareAndDelete', at.node, path, now));
   }
 
   /** Removes what expires until `cutoff`, earliest first. */
   deleteExpired(cutoff: bigint, now: bigint): void {
-    const due = [...this.expiring].filter(({ expiration }) => expiration <= cutoff).map((node) => ({ node, path: pathOf(node) }));
+    const due = [...this.expiring]
+      .filter(({ expiration }) => expiration <= cutoff)
+      .map((node) => ({ node, path: pathOf(node) }));
     due.sort(
       (a, b) =>
-        Number(a.node.expiration > b.node.expiration) - Number(a.node.expiration < b.node.expiration) || compareText(a.path, b.path),
+        Number(a.node.expiration > b.node.expiration) -
+          Number(a.node.expiration < b.node.expiration) || compareText(a.path, b.path),
     );
     for (const { node, path } of due) {
       if (!this.expiring.has(node)) continue; // it went with its directory
@@ -184,7 +244,12 @@ export class V2Store {
 
   /** A watcher comes. @param since first index that is wanted, 0n for the next one */
   watch(key: string, options: WatchOptions, since: bigint): WatchResult {
-    return this.hub.watch(cleanKey(key), options, since === 0n ? BigInt(this.index + 1) : since, this.index);
+    return this.hub.watch(
+      cleanKey(key),
+      options,
+      since === 0n ? BigInt(this.index + 1) : since,
+      this.index,
+    );
   }
 
   /** As `/v2/stats/store` shows them. */
@@ -233,7 +298,11 @@ export class V2Store {
   }
 
   /** Why a key cannot be made. */
-  #refuseToMake(path: string, before: Found, replaces: boolean): { readonly code: V2Code; readonly cause: string } | undefined {
+  #refuseToMake(
+    path: string,
+    before: Found,
+    replaces: boolean,
+  ): { readonly code: V2Code; readonly cause: string } | undefined {
     if (this.#readOnly.has(path)) return { code: V2Code.RootReadOnly, cause: '/' };
     if (!before.ok) return before.code === V2Code.KeyNotFound ? undefined : before;
     if (!replaces) return { code: V2Code.NodeExist, cause: path };
@@ -246,7 +315,8 @@ export class V2Store {
     const names = segmentsOf(path);
     let parent = this.root;
     for (const name of names.slice(0, -1)) {
-      const next = parent.children?.get(name) ?? newDirectory({ name, parent, index, expiration: 0n });
+      const next =
+        parent.children?.get(name) ?? newDirectory({ name, parent, index, expiration: 0n });
       parent.children?.set(name, next);
       parent = next;
     }
@@ -279,8 +349,20 @@ export class V2Store {
   #remove(action: Action, node: TreeNode, path: string, now: bigint): V2Event {
     this.index++;
     const { key, dir, createdIndex } = viewOf(node, path, now);
-    const gone: NodeView = { key, dir, expiration: 0n, ttl: 0, modifiedIndex: this.index, createdIndex };
-    const event: V2Event = { action, node: gone, prevNode: viewOf(node, path, now), ...this.#now() };
+    const gone: NodeView = {
+      key,
+      dir,
+      expiration: 0n,
+      ttl: 0,
+      modifiedIndex: this.index,
+      createdIndex,
+    };
+    const event: V2Event = {
+      action,
+      node: gone,
+      prevNode: viewOf(node, path, now),
+      ...this.#now(),
+    };
     const tellBelow = (one: TreeNode, at: string): void => {
       for (const child of one.children?.values() ?? []) tellBelow(child, joinKey(at, child.name));
       this.expiring.delete(one);
@@ -295,7 +377,11 @@ export class V2Store {
 
 /** Why a file is not as expected, in etcd's form; '' if it is. */
 function differenceOf(node: TreeNode, { prevValue, prevIndex }: Comparison): string {
-  const value = prevValue === '' || prevValue === node.value ? '' : `[${prevValue} != ${node.value}]`;
-  const index = prevIndex === 0n || prevIndex === BigInt(node.modifiedIndex) ? '' : `[${prevIndex} != ${node.modifiedIndex}]`;
+  const value =
+    prevValue === '' || prevValue === node.value ? '' : `[${prevValue} != ${node.value}]`;
+  const index =
+    prevIndex === 0n || prevIndex === BigInt(node.modifiedIndex)
+      ? ''
+      : `[${prevIndex} != ${node.modifiedIndex}]`;
   return `${value}${value !== '' && index !== '' ? ' ' : ''}${index}`;
 }

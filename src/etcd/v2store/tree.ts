@@ -39,14 +39,19 @@ export const newDirectory = ({ name, parent, index, expiration }: NewNode): Tree
   children: new Map(),
 });
 
-export const newFile = (fields: NewNode, value: string): TreeNode => ({ ...newDirectory(fields), value, children: undefined });
+export const newFile = (fields: NewNode, value: string): TreeNode => ({
+  ...newDirectory(fields),
+  value,
+  children: undefined,
+});
 
 export const isDirectory = (node: TreeNode): boolean => node.children !== undefined;
 
 /** Its full path. */
 export function pathOf(node: TreeNode): string {
   const names: string[] = [];
-  for (let at: TreeNode | undefined = node; at?.parent !== undefined; at = at.parent) names.push(at.name);
+  for (let at: TreeNode | undefined = node; at?.parent !== undefined; at = at.parent)
+    names.push(at.name);
   return `/${names.reverse().join('/')}`;
 }
 
@@ -84,8 +89,14 @@ export function listingOf(node: TreeNode, path: string, listing: Listing, now: b
   if (node.children === undefined) return view;
   const nodes = [...node.children.values()]
     .filter((child) => !isHidden(child))
-    .map((child) => (listing.recursive ? listingOf : childView)(child, joinKey(path, child.name), listing, now));
-  return { ...view, nodes: listing.sorted ? nodes.sort((a, b) => compareText(a.key, b.key)) : nodes };
+    .map((child) =>
+      (listing.recursive ? listingOf : childView)(child, joinKey(path, child.name), listing, now),
+    );
+  return {
+    ...view,
+    nodes: listing.sorted ? nodes.sort((a, b) => compareText(a.key, b.key)) : nodes,
+  };
 }
 
-const childView = (node: TreeNode, path: string, _: Listing, now: bigint): NodeView => viewOf(node, path, now);
+const childView = (node: TreeNode, path: string, _: Listing, now: bigint): NodeView =>
+  viewOf(node, path, now);

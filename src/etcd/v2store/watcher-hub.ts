@@ -36,12 +36,17 @@ export interface WatchOptions {
   readonly stream: boolean;
 }
 
-export type WatchResult = { readonly ok: true; readonly watcher: Watcher } | { readonly ok: false; readonly error: V2Error };
+export type WatchResult =
+  | { readonly ok: true; readonly watcher: Watcher }
+  | { readonly ok: false; readonly error: V2Error };
 
 /** Whether a path below a watched one passes a hidden name. */
 function isHiddenBelow(watchPath: string, keyPath: string): boolean {
   // When a directory goes, the watched path may be deeper than the event's.
-  return watchPath.length <= keyPath.length && cleanKey(`/${keyPath.slice(watchPath.length)}`).includes('/_');
+  return (
+    watchPath.length <= keyPath.length &&
+    cleanKey(`/${keyPath.slice(watchPath.length)}`).includes('/_')
+  );
 }
 
 /** Mutable; owned by the store. Watchers are bounded by the clients' open calls. */
@@ -84,7 +89,8 @@ export class WatcherHub {
   remember(event: V2Event): void {
     const index = event.node.modifiedIndex;
     this.#history[index % HISTORY_MAX] = event;
-    this.#firstIndex = this.#lastIndex === 0 ? index : Math.max(this.#firstIndex, index - HISTORY_MAX + 1);
+    this.#firstIndex =
+      this.#lastIndex === 0 ? index : Math.max(this.#firstIndex, index - HISTORY_MAX + 1);
     this.#lastIndex = index;
   }
 
@@ -107,7 +113,11 @@ export class WatcherHub {
     const isOwn = event.node.key === path;
     for (const watcher of this.#byPath.get(path) ?? []) {
       if (!isOwn && isHiddenBelow(path, event.node.key)) continue;
-      if ((!watcher.recursive && !isOwn && !isRemoved) || event.node.modifiedIndex < watcher.sinceIndex) continue;
+      if (
+        (!watcher.recursive && !isOwn && !isRemoved) ||
+        event.node.modifiedIndex < watcher.sinceIndex
+      )
+        continue;
       if (watcher.queue.length < QUEUE_MAX) watcher.queue.push(event);
       else watcher.isClosed = true;
       if (watcher.isClosed || !watcher.stream) this.#stop(watcher);
@@ -119,7 +129,12 @@ export class WatcherHub {
    * @param since first index that it wants; a future one is waited for
    * @param index the store's present one
    */
-  watch(path: string, { recursive, stream }: WatchOptions, since: bigint, index: number): WatchResult {
+  watch(
+    path: string,
+    { recursive, stream }: WatchOptions,
+    since: bigint,
+    index: number,
+  ): WatchResult {
     if (since < this.#firstIndex) {
       const cause = `the requested history has been cleared [${this.#firstIndex}/${since}]`;
       return { ok: false, error: v2Error(V2Code.EventIndexCleared, cause, index) };
@@ -180,7 +195,12 @@ export class WatcherHub {
       if (node.key === path || (recursive && node.key.startsWith(below))) return event;
       // A directory that went took what was below it along. etcd compares the names' beginnings, so /foobar went with
       // /foo too.
-      if ((action === 'delete' || action === 'expire') && prevNode?.dir === true && path.startsWith(prevNode.key)) return event;
+      if (
+        (action === 'delete' || action === 'expire') &&
+        prevNode?.dir === true &&
+        path.startsWith(prevNode.key)
+      )
+        return event;
     }
     return undefined;
   }

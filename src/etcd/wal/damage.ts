@@ -24,14 +24,17 @@ function flipBit(disk: DamageableDisk, folder: string, file: string, place: Flip
   const size = disk.size(name) ?? 0;
   if (size === 0) return;
   if (place.type === 'offset') disk.corrupt(name, Math.min(place.offset, size - 1), 0);
-  else if (name.endsWith('.wal')) disk.corrupt(name, drawnOffset(disk.read(name) ?? EMPTY_BYTES, place.draw), place.draw % 8);
+  else if (name.endsWith('.wal'))
+    disk.corrupt(name, drawnOffset(disk.read(name) ?? EMPTY_BYTES, place.draw), place.draw % 8);
   else disk.corrupt(name, Math.floor(place.draw / 8) % size, place.draw % 8);
 }
 
 /** Undefined for a file's own name. */
 function newestOf(disk: Disk, file: string): string | undefined {
   if (file === 'wal') return listSegments(disk).at(-1)?.name;
-  return file === 'snap' ? disk.list().findLast((name) => parseSnapshotName(name) !== undefined) : undefined;
+  return file === 'snap'
+    ? disk.list().findLast((name) => parseSnapshotName(name) !== undefined)
+    : undefined;
 }
 
 /**

@@ -12,7 +12,9 @@ export const NO_DISK_FAULTS: DiskFaults = { full: false, failFsync: false };
 /**
  * Where a bit of a file is flipped: at a byte of the file (its last one, if it is shorter), or in what a number draws.
  */
-export type FlipPlace = { readonly type: 'offset'; readonly offset: number } | { readonly type: 'drawn'; readonly draw: number };
+export type FlipPlace =
+  | { readonly type: 'offset'; readonly offset: number }
+  | { readonly type: 'drawn'; readonly draw: number };
 
 /**
  * Something done to a disk. `folder`: of the data directory, as in a member's configuration. `file`: one in it, or
@@ -20,4 +22,9 @@ export type FlipPlace = { readonly type: 'offset'; readonly offset: number } | {
  */
 export type DiskDamage =
   | { readonly type: 'faults'; readonly faults: DiskFaults }
-  | { readonly type: 'flip'; readonly folder: string; readonly file: string; readonly place: FlipPlace };
+  | {
+      readonly type: 'flip';
+      readonly folder: string;
+      readonly file: string;
+      readonly place: FlipPlace;
+    };

@@ -14,7 +14,8 @@ export function folderDisk(disk: Disk, folder: string): Disk {
   if (folder === '') return disk;
   const full = (name: string): string => folder + name;
   return {
-    list: () => disk.list().flatMap((name) => (name.startsWith(folder) ? [name.slice(folder.length)] : [])),
+    list: () =>
+      disk.list().flatMap((name) => (name.startsWith(folder) ? [name.slice(folder.length)] : [])),
     size: (name) => disk.size(full(name)),
     read: (name, from, length): Bytes | undefined => disk.read(full(name), from, length),
     append: (name, bytes) => disk.append(full(name), bytes),

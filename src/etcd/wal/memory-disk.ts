@@ -33,7 +33,10 @@ const textLess = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 export class MemoryDisk implements Disk {
   readonly #files = new Map<string, File>();
   /** What each file changed since the last flush was at that flush; undefined: it was not there. */
-  readonly #flushed = new Map<string, { readonly length: number; readonly content: Bytes | undefined } | undefined>();
+  readonly #flushed = new Map<
+    string,
+    { readonly length: number; readonly content: Bytes | undefined } | undefined
+  >();
   #pending: PendingWrite[] = [];
   #rewrites = 0;
   /** What fails from now on: every write (`full`), every flush (`failFsync`). Part of the image. */
@@ -93,7 +96,11 @@ export class MemoryDisk implements Disk {
     if (file === undefined || file.length <= size) return;
     this.#remember(name, true);
     this.#rewrites++;
-    this.#files.set(name, { buffer: file.buffer.slice(0, size), length: size, blocks: file.blocks.slice(0, Math.floor(size / BLOCK)) });
+    this.#files.set(name, {
+      buffer: file.buffer.slice(0, size),
+      length: size,
+      blocks: file.blocks.slice(0, Math.floor(size / BLOCK)),
+    });
   }
 
   remove(name: string): void {
@@ -156,7 +163,11 @@ export class MemoryDisk implements Disk {
       const file = this.#files.get(name);
       if (before === undefined) this.#files.delete(name);
       else if (before.content !== undefined)
-        this.#files.set(name, { buffer: before.content.slice(), length: before.content.length, blocks: [] });
+        this.#files.set(name, {
+          buffer: before.content.slice(),
+          length: before.content.length,
+          blocks: [],
+        });
       else if (file !== undefined) {
         file.length = before.length;
         file.blocks.length = Math.min(file.blocks.length, Math.floor(before.length / BLOCK));
@@ -255,7 +266,12 @@ export class MemoryDisk implements Disk {
       const content = r.copy();
       disk.#flushed.set(name, { length, content: hasContent ? content : undefined });
     }
-    for (let n = r.varint(); n > 0; n--) disk.#pending.push({ type: r.bool() ? 'replace' : 'append', name: r.text(), bytes: r.varint() });
+    for (let n = r.varint(); n > 0; n--)
+      disk.#pending.push({
+        type: r.bool() ? 'replace' : 'append',
+        name: r.text(),
+        bytes: r.varint(),
+      });
     return disk;
   }
 
@@ -264,7 +280,12 @@ export class MemoryDisk implements Disk {
   }
 
   #refuse(name: string): void {
-    if (this.faults.full) throw new DiskError('full', `write ${name === '' ? 'db' : name}: no space left on device`, name);
+    if (this.faults.full)
+      throw new DiskError(
+        'full',
+        `write ${name === '' ? 'db' : name}: no space left on device`,
+        name,
+      );
   }
 
   /**
@@ -276,7 +297,12 @@ export class MemoryDisk implements Disk {
     if (!this.#flushed.has(name)) {
       this.#flushed.set(
         name,
-        file === undefined ? undefined : { length: file.length, content: rewrites ? file.buffer.slice(0, file.length) : undefined },
+        file === undefined
+          ? undefined
+          : {
+              length: file.length,
+              content: rewrites ? file.buffer.slice(0, file.length) : undefined,
+            },
       );
       return;
     }
@@ -285,7 +311,10 @@ export class MemoryDisk implements Disk {
       // What was written to a file that is rewritten cannot be kept any more.
       this.#pending = this.#pending.filter((p) => p.name !== name);
       if (before !== undefined && before.content === undefined && file !== undefined) {
-        this.#flushed.set(name, { length: before.length, content: file.buffer.slice(0, before.length) });
+        this.#flushed.set(name, {
+          length: before.length,
+          content: file.buffer.slice(0, before.length),
+        });
       }
     }
   }

@@ -81,7 +81,12 @@ const failure = (reason: WalFailureReason, message: string, place?: WalPlace): W
   crc: undefined,
 });
 
-const crcFailure = (file: string, offset: number, stored: number, computed: number): WalFailure => ({
+const crcFailure = (
+  file: string,
+  offset: number,
+  stored: number,
+  computed: number,
+): WalFailure => ({
   type: 'wal-failure',
   reason: 'crc-mismatch',
   message: `walpb: crc mismatch: ${file} at offset ${offset}: stored ${stored.toString(16)}, computed ${computed.toString(16)}`,
@@ -112,7 +117,8 @@ function take(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure
     case 'metadata':
       if (
         seen.metadata !== undefined &&
-        (seen.metadata.nodeId !== record.metadata.nodeId || seen.metadata.clusterId !== record.metadata.clusterId)
+        (seen.metadata.nodeId !== record.metadata.nodeId ||
+          seen.metadata.clusterId !== record.metadata.clusterId)
       ) {
         return failure('metadata-conflict', 'wal: conflicting metadata found');
       }
@@ -121,7 +127,8 @@ function take(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure
     case 'snapshot':
       if (record.mark.index > seen.lastIndex) seen.lastIndex = record.mark.index;
       if (record.mark.index === from.index) {
-        if (record.mark.term !== from.term) return failure('snapshot-mismatch', 'wal: snapshot mismatch');
+        if (record.mark.term !== from.term)
+          return failure('snapshot-mismatch', 'wal: snapshot mismatch');
         seen.snapshotSeen = true;
       }
       return undefined;
@@ -152,7 +159,10 @@ export function snapshotMarks(disk: Disk): readonly SnapshotMark[] {
 }
 
 /** Visits where the contents of a segment's records lie, up to the first that cannot be read. */
-export function forEachPayload(segment: Uint8Array, visit: (from: number, length: number) => void): void {
+export function forEachPayload(
+  segment: Uint8Array,
+  visit: (from: number, length: number) => void,
+): void {
   let crc: number | undefined;
   for (let offset = 0; ;) {
     const result = readSafely(segment, offset, crc);
@@ -164,10 +174,20 @@ export function forEachPayload(segment: Uint8Array, visit: (from: number, length
 }
 
 /** Reads a record; the first of a segment is a crc record, which carries the chain's value itself. */
-function readSafely(bytes: Uint8Array, offset: number, crc: number | undefined): ReturnType<typeof readRecord> | WalFailure {
+function readSafely(
+  bytes: Uint8Array,
+  offset: number,
+  crc: number | undefined,
+): ReturnType<typeof readRecord> | WalFailure {
   try {
     if (crc !== undefined) return readRecord(bytes, offset, crc);
-    return readRecord(bytes, offset, bytes.length >= 13 ? new DataView(bytes.buffer, bytes.byteOffset + 9, 4).getUint32(0, true) : 0);
+    return readRecord(
+      bytes,
+      offset,
+      bytes.length >= 13
+        ? new DataView(bytes.buffer, bytes.byteOffset + 9, 4).getUint32(0, true)
+        : 0,
+    );
   } catch (error) {
     if (error instanceof DecodeError) return failure('malformed-record', `wal: ${error.message}`);
     throw error;
@@ -207,7 +227,11 @@ function dropUnbegun(disk: Disk): number {
  * Opens a log for reading and then for appending.
  * @param from the snapshot that the state was restored from; index 0 for none
  */
-export function openWal(disk: Disk, from: SnapshotMark, segmentBytesMax: number): OpenedWal | WalFailure {
+export function openWal(
+  disk: Disk,
+  from: SnapshotMark,
+  segmentBytesMax: number,
+): OpenedWal | WalFailure {
   let tornBytes = dropUnbegun(disk);
   let tornFile: string | undefined;
   const all = listSegments(disk);
@@ -215,7 +239,13 @@ export function openWal(disk: Disk, from: SnapshotMark, segmentBytesMax: number)
   const segments = all.slice(Math.max(first, 0));
   const last = segments.at(-1);
   if (last === undefined || first < 0) return failure('file-not-found', 'wal: file not found');
-  const seen: Progress = { metadata: undefined, state: EMPTY_HARD_STATE, entries: [], lastIndex: 0, snapshotSeen: false };
+  const seen: Progress = {
+    metadata: undefined,
+    state: EMPTY_HARD_STATE,
+    entries: [],
+    lastIndex: 0,
+    snapshotSeen: false,
+  };
   let crc: number | undefined;
   let segmentBytes = 0;
   for (const segment of segments) {
@@ -224,16 +254,23 @@ export function openWal(disk: Disk, from: SnapshotMark, segmentBytesMax: number)
       const before = crc;
       const result = readSafely(bytes, offset, offset === 0 ? undefined : crc);
       if (result.type === 'wal-failure')
-        return failure(result.reason, `${result.message}, in ${segment.name} at offset ${offset}`, { file: segment.name, offset });
+        return failure(result.reason, `${result.message}, in ${segment.name} at offset ${offset}`, {
+          file: segment.name,
+          offset,
+        });
       if (result.type === 'bad-crc') {
         return crcFailure(segment.name, offset, result.stored, result.computed);
       }
       if (result.type === 'torn') {
         if (segment !== last)
-          return failure('unexpected-eof', `wal: unexpected EOF: ${segment.name} ends inside the record at offset ${offset}`, {
-            file: segment.name,
-            offset,
-          });
+          return failure(
+            'unexpected-eof',
+            `wal: unexpected EOF: ${segment.name} ends inside the record at offset ${offset}`,
+            {
+              file: segment.name,
+              offset,
+            },
+          );
         tornBytes = bytes.length - offset;
         tornFile = segment.name;
         disk.truncate(segment.name, offset);
@@ -245,7 +282,11 @@ export function openWal(disk: Disk, from: SnapshotMark, segmentBytesMax: number)
       }
       if (offset === 0) {
         if (result.record.type !== 'crc')
-          return failure('malformed-record', `wal: ${segment.name} does not begin with a crc record`, { file: segment.name, offset });
+          return failure(
+            'malformed-record',
+            `wal: ${segment.name} does not begin with a crc record`,
+            { file: segment.name, offset },
+          );
         if (before !== undefined && before !== result.record.crc) {
           return crcFailure(segment.name, offset, result.record.crc, before);
         }
@@ -258,7 +299,21 @@ export function openWal(disk: Disk, from: SnapshotMark, segmentBytesMax: number)
   }
   if (seen.metadata === undefined) return failure('metadata-not-found', 'wal: metadata not found');
   if (!seen.snapshotSeen) return failure('snapshot-not-found', 'wal: snapshot not found');
-  const position = { segment: last, segmentBytes, crc: crc ?? 0, lastIndex: seen.lastIndex, state: seen.state };
+  const position = {
+    segment: last,
+    segmentBytes,
+    crc: crc ?? 0,
+    lastIndex: seen.lastIndex,
+    state: seen.state,
+  };
   const wal = Wal.resume(disk, seen.metadata, segmentBytesMax, position);
-  return { type: 'opened', wal, metadata: seen.metadata, state: seen.state, entries: seen.entries, tornBytes, tornFile };
+  return {
+    type: 'opened',
+    wal,
+    metadata: seen.metadata,
+    state: seen.state,
+    entries: seen.entries,
+    tornBytes,
+    tornFile,
+  };
 }

@@ -54,7 +54,10 @@ function writePayload(w: Writer, record: WalRecord): void {
       w.u64(record.metadata.nodeId).u64(record.metadata.clusterId);
       return;
     case 'entry':
-      w.u8(ENTRY_TYPES.indexOf(record.entry.type)).varint(record.entry.term).varint(record.entry.index).raw(record.entry.data);
+      w.u8(ENTRY_TYPES.indexOf(record.entry.type))
+        .varint(record.entry.term)
+        .varint(record.entry.index)
+        .raw(record.entry.data);
       return;
     case 'state':
       w.varint(record.state.term).u64(record.state.vote).varint(record.state.commit);
@@ -115,10 +118,16 @@ function readPayload(type: number, payload: Bytes): WalRecord {
       if (entryType === undefined) throw new DecodeError(`unknown entry type ${number}`);
       const entryTerm = term(r.varint());
       const index = logIndex(r.varint());
-      return { type: 'entry', entry: { type: entryType, term: entryTerm, index, data: r.raw(payload.length - r.offset) } };
+      return {
+        type: 'entry',
+        entry: { type: entryType, term: entryTerm, index, data: r.raw(payload.length - r.offset) },
+      };
     }
     case TYPE_NUMBER.state:
-      return { type: 'state', state: { term: term(r.varint()), vote: nodeId(r.u64()), commit: logIndex(r.varint()) } };
+      return {
+        type: 'state',
+        state: { term: term(r.varint()), vote: nodeId(r.u64()), commit: logIndex(r.varint()) },
+      };
     case TYPE_NUMBER.crc:
       return { type: 'crc', crc: r.u32() };
     case TYPE_NUMBER.snapshot:
@@ -130,7 +139,12 @@ function readPayload(type: number, payload: Bytes): WalRecord {
 
 /** One step of reading a segment. `torn`: the file ends inside a record, which therefore was never complete. */
 export type RecordResult =
-  | { readonly type: 'record'; readonly record: WalRecord; readonly next: number; readonly crc: number }
+  | {
+      readonly type: 'record';
+      readonly record: WalRecord;
+      readonly next: number;
+      readonly crc: number;
+    }
   | { readonly type: 'end' }
   | { readonly type: 'torn' }
   | { readonly type: 'bad-crc'; readonly stored: number; readonly computed: number };

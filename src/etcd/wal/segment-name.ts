@@ -9,19 +9,27 @@ export interface SegmentName {
   readonly index: number;
 }
 
-export const segmentName = (sequence: number, index: number): string => `wal/${hex16(sequence)}-${hex16(index)}.wal`;
+export const segmentName = (sequence: number, index: number): string =>
+  `wal/${hex16(sequence)}-${hex16(index)}.wal`;
 
 /** Undefined for a name that is no segment's. */
 export function parseSegmentName(name: string): SegmentName | undefined {
   const match = /^wal\/([0-9a-f]{16})-([0-9a-f]{16})\.wal$/.exec(name);
   if (match === null) return undefined;
-  return { name, sequence: Number.parseInt(match[1] ?? '', 16), index: Number.parseInt(match[2] ?? '', 16) };
+  return {
+    name,
+    sequence: Number.parseInt(match[1] ?? '', 16),
+    index: Number.parseInt(match[2] ?? '', 16),
+  };
 }
 
-export const snapshotName = (term: number, index: number): string => `snap/${hex16(term)}-${hex16(index)}.snap`;
+export const snapshotName = (term: number, index: number): string =>
+  `snap/${hex16(term)}-${hex16(index)}.snap`;
 
 /** Undefined for a name that is no snapshot's. */
-export function parseSnapshotName(name: string): { readonly term: number; readonly index: number } | undefined {
+export function parseSnapshotName(
+  name: string,
+): { readonly term: number; readonly index: number } | undefined {
   const match = /^snap\/([0-9a-f]{16})-([0-9a-f]{16})\.snap$/.exec(name);
   if (match === null) return undefined;
   return { term: Number.parseInt(match[1] ?? '', 16), index: Number.parseInt(match[2] ?? '', 16) };

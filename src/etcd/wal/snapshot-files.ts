@@ -64,7 +64,8 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
     .toSorted((a, b) => b.index - a.index);
   for (const { name, index, term: t } of candidates) {
     const data = readSound(disk, name);
-    if (data !== undefined) return { file: { mark: { index: logIndex(index), term: term(t) }, data }, broken };
+    if (data !== undefined)
+      return { file: { mark: { index: logIndex(index), term: term(t) }, data }, broken };
     disk.replace(`${name}.broken`, disk.read(name) ?? new Uint8Array(0));
     disk.remove(name);
     broken.push(name);
@@ -75,7 +76,9 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
 /** Deletes all but the newest `keep` snapshots. @returns the deleted names */
 export function purgeSnapshots(disk: Disk, keep = SNAPSHOTS_KEPT): readonly string[] {
   const names = disk.list().filter((name) => parseSnapshotName(name) !== undefined);
-  const old = names.toSorted((a, b) => (parseSnapshotName(b)?.index ?? 0) - (parseSnapshotName(a)?.index ?? 0)).slice(keep);
+  const old = names
+    .toSorted((a, b) => (parseSnapshotName(b)?.index ?? 0) - (parseSnapshotName(a)?.index ?? 0))
+    .slice(keep);
   for (const name of old) disk.remove(name);
   return old;
 }

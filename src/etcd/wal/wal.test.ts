@@ -16,7 +16,11 @@ const entry = (index: number, t: number, size = 3): WalEntry => ({
   index: logIndex(index),
   data: new Uint8Array(size).fill(index),
 });
-const state = (t: number, commit: number) => ({ term: term(t), vote: nodeId(1n), commit: logIndex(commit) });
+const state = (t: number, commit: number) => ({
+  term: term(t),
+  vote: nodeId(1n),
+  commit: logIndex(commit),
+});
 
 function opened(disk: MemoryDisk, from = ZERO): OpenedWal {
   const result = openWal(disk, from, 1 << 20);
@@ -42,7 +46,10 @@ describe('the write-ahead log', () => {
     const disk = new MemoryDisk();
     const wal = Wal.create(disk, META, 200);
     for (let i = 1; i <= 30; i++) wal.save(state(1, i), [entry(i, 1, 20)]);
-    saveSnapshotFile(disk, { mark: { index: logIndex(20), term: term(1) }, data: Uint8Array.of(9) });
+    saveSnapshotFile(disk, {
+      mark: { index: logIndex(20), term: term(1) },
+      data: Uint8Array.of(9),
+    });
     wal.saveSnapshotMark({ index: logIndex(20), term: term(1) });
     wal.sync();
     const before = listSegments(disk).length;
@@ -88,7 +95,8 @@ describe('the write-ahead log', () => {
       const copy = MemoryDisk.restore(image);
       copy.corrupt(name, offset);
       const result = openWal(copy, ZERO, 1 << 20);
-      if (result.type === 'opened') expect(good.slice(0, result.entries.length)).toEqual(ids(result));
+      if (result.type === 'opened')
+        expect(good.slice(0, result.entries.length)).toEqual(ids(result));
       else expect(result.message).toMatch(/^wal/);
     }
     disk.corrupt(name, (disk.size(name) ?? 0) - 1);
@@ -140,7 +148,9 @@ describe('snapshot files', () => {
     disk.corrupt('snap/0000000000000001-000000000000001e.snap', 4);
     const { file } = loadNewestSnapshot(disk, snapshotMarks(disk));
     expect(file?.mark.index).toBe(20);
-    expect(ids(opened(disk, file?.mark ?? ZERO))).toEqual(Array.from({ length: 10 }, (_, i) => `1/${21 + i}`));
+    expect(ids(opened(disk, file?.mark ?? ZERO))).toEqual(
+      Array.from({ length: 10 }, (_, i) => `1/${21 + i}`),
+    );
   });
 });
 
@@ -177,7 +187,11 @@ describe('the memory disk', () => {
   test('undoes replaced, removed and truncated files when the power goes, and its image behaves as itself', () => {
     const name = fc.constantFrom('a', 'b');
     const op = fc.oneof(
-      fc.record({ type: fc.constantFrom('append', 'replace'), name, bytes: fc.uint8Array({ maxLength: 6 }) }),
+      fc.record({
+        type: fc.constantFrom('append', 'replace'),
+        name,
+        bytes: fc.uint8Array({ maxLength: 6 }),
+      }),
       fc.record({ type: fc.constant('truncate'), name, size: fc.nat(6) }),
       fc.record({ type: fc.constantFrom('remove', 'flush'), name }),
     );
@@ -185,7 +199,8 @@ describe('the memory disk', () => {
       fc.property(fc.array(op, { maxLength: 25 }), fc.nat(25), (ops, half) => {
         let disk = new MemoryDisk();
         let durable: [string, number[]][] = [];
-        const contents = (d: MemoryDisk): [string, number[]][] => d.list().map((n) => [n, [...(d.read(n) ?? [])]]);
+        const contents = (d: MemoryDisk): [string, number[]][] =>
+          d.list().map((n) => [n, [...(d.read(n) ?? [])]]);
         for (const [i, o] of ops.entries()) {
           if (i === half) disk = MemoryDisk.restore(disk.save());
           if (o.type === 'append' && 'bytes' in o) disk.append(o.name, o.bytes);

@@ -10,7 +10,13 @@ import { assert } from '#base/assert.ts';
 import { logIndex, nodeId, NO_NODE, term, type LogIndex } from '#base/brand.ts';
 import { type Reader, type Writer } from '#base/codec.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
-import { RecordWriter, type SnapshotMark, type WalEntry, type WalHardState, type WalMetadata } from '#etcd/wal/record.ts';
+import {
+  RecordWriter,
+  type SnapshotMark,
+  type WalEntry,
+  type WalHardState,
+  type WalMetadata,
+} from '#etcd/wal/record.ts';
 import { parseSegmentName, segmentName, type SegmentName } from '#etcd/wal/segment-name.ts';
 
 /**
@@ -69,7 +75,13 @@ export class Wal {
   static create(disk: Disk, metadata: WalMetadata, segmentBytesMax: number): Wal {
     assert(!hasWal(disk), () => `a log exists already: ${listSegments(disk)[0]?.name}`);
     const segment = { name: segmentName(0, 0), sequence: 0, index: 0 };
-    const wal = new Wal(disk, metadata, segmentBytesMax, { segment, segmentBytes: 0, crc: 0, lastIndex: 0, state: EMPTY_HARD_STATE });
+    const wal = new Wal(disk, metadata, segmentBytesMax, {
+      segment,
+      segmentBytes: 0,
+      crc: 0,
+      lastIndex: 0,
+      state: EMPTY_HARD_STATE,
+    });
     wal.#records.add({ type: 'crc', crc: 0 });
     wal.#records.add({ type: 'metadata', metadata });
     wal.#records.add({ type: 'snapshot', mark: { index: logIndex(0), term: term(0) } });
@@ -175,7 +187,11 @@ export class Wal {
 
 /** A position as bytes, for checkpoints. */
 export function encodeWalPosition(w: Writer, at: WalPosition): void {
-  w.varint(at.segment.sequence).varint(at.segment.index).varint(at.segmentBytes).u32(at.crc).varint(at.lastIndex);
+  w.varint(at.segment.sequence)
+    .varint(at.segment.index)
+    .varint(at.segmentBytes)
+    .u32(at.crc)
+    .varint(at.lastIndex);
   w.varint(at.state.term).u64(at.state.vote).varint(at.state.commit);
 }
 
@@ -186,6 +202,16 @@ export function decodeWalPosition(r: Reader): WalPosition {
   const segmentBytes = r.varint();
   const crc = r.u32();
   const lastIndex = r.varint();
-  const state: WalHardState = { term: term(r.varint()), vote: nodeId(r.u64()), commit: logIndex(r.varint()) };
-  return { segment: { name: segmentName(sequence, index), sequence, index }, segmentBytes, crc, lastIndex, state };
+  const state: WalHardState = {
+    term: term(r.varint()),
+    vote: nodeId(r.u64()),
+    commit: logIndex(r.varint()),
+  };
+  return {
+    segment: { name: segmentName(sequence, index), sequence, index },
+    segmentBytes,
+    crc,
+    lastIndex,
+    state,
+  };
 }

@@ -21,7 +21,12 @@ async function puts(): Promise<Row> {
   const samples: number[] = [];
   for (let i = 0; i < REPETITIONS; i++) samples.push(await harness.load(true, options));
   await harness.close();
-  return rowOf(`workers: ${LANES} writers of 256 bytes, 3 members`, 'puts/s', samples, 'full trace hash, page not drawing');
+  return rowOf(
+    `workers: ${LANES} writers of 256 bytes, 3 members`,
+    'puts/s',
+    samples,
+    'full trace hash, page not drawing',
+  );
 }
 
 const THREE_LIVE = `document.querySelectorAll('[role="button"][aria-label$=", up"]').length >= 3 && performance.now()`;
@@ -31,7 +36,10 @@ async function untilLive(browser: Browser, address: string): Promise<Row> {
   const samples: number[] = [];
   for (let i = 0; i < REPETITIONS; i++) {
     // The page's policy would refuse the condition, which Playwright evaluates as text.
-    const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true });
+    const context = await browser.newContext({
+      viewport: { width: 1440, height: 900 },
+      bypassCSP: true,
+    });
     const page = await context.newPage();
     // Whoever opens the page has a window already; a new one keeps the browser busy.
     await page.waitForTimeout(1000);
@@ -40,11 +48,19 @@ async function untilLive(browser: Browser, address: string): Promise<Row> {
     samples.push(Number(await handle.jsonValue()));
     await context.close();
   }
-  return rowOf('page: navigation to three live members', 'ms', samples, 'fresh profile, built site');
+  return rowOf(
+    'page: navigation to three live members',
+    'ms',
+    samples,
+    'fresh profile, built site',
+  );
 }
 
 /** One window of tracing; see {@link frameTimes}. */
-async function traceFrames(browser: Browser, page: Page): Promise<{ readonly work: number; readonly gap: number }> {
+async function traceFrames(
+  browser: Browser,
+  page: Page,
+): Promise<{ readonly work: number; readonly gap: number }> {
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
   await page.waitForTimeout(WINDOW_MILLIS);
   return frameTimes((await browser.stopTracing()).toString('utf8'));
@@ -54,10 +70,14 @@ async function traceFrames(browser: Browser, page: Page): Promise<{ readonly wor
  * The page's work for a frame and the gaps between frames, five members at real time under a watching, writing visitor.
  */
 async function frames(browser: Browser, address: string): Promise<readonly Row[]> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    locale: 'en-US',
+  });
   const page = await context.newPage();
   await page.goto(address);
-  for (const panel of ['Log', 'Details', 'Terminal']) await page.getByRole('button', { name: panel, exact: true }).click();
+  for (const panel of ['Log', 'Details', 'Terminal'])
+    await page.getByRole('button', { name: panel, exact: true }).click();
   await page.getByRole('textbox', { name: 'Command line' }).fill('play new --nodes 5 --seed 7');
   await page.keyboard.press('Enter');
   await page.getByLabel('Pace').selectOption({ label: '1×' });
@@ -95,7 +115,11 @@ export async function rows(): Promise<readonly Row[]> {
   const server = await serve('vite.config.ts', 'dist/index.html');
   const browser = await chromium.launch(CHROMIUM);
   try {
-    return [...workers, await untilLive(browser, addressOf(server)), ...(await frames(browser, addressOf(server)))];
+    return [
+      ...workers,
+      await untilLive(browser, addressOf(server)),
+      ...(await frames(browser, addressOf(server))),
+    ];
   } finally {
     await browser.close();
     await server.close();

@@ -19,11 +19,19 @@ export function rows(): readonly Row[] {
   return [3, 5].map((nodes) => {
     const rates = Array.from({ length: SEEDS }, (_, i) => {
       const began = wall();
-      const { violations, endedAt } = runChaos(seedPlan(i + 1, nodes, SECONDS * 1_000_000, EVERY_FAULT), createEtcdHost());
+      const { violations, endedAt } = runChaos(
+        seedPlan(i + 1, nodes, SECONDS * 1_000_000, EVERY_FAULT),
+        createEtcdHost(),
+      );
       const took = wall() - began;
       if (violations.length > 0) throw new Error(`seed ${i + 1}: ${violations[0]?.detail ?? ''}`);
       return endedAt / 1_000_000 / took;
     });
-    return rowOf(`chaos: all faults and checks, ${nodes} members, about 20 requests/s`, 'virtual s/s', rates, 'one thread');
+    return rowOf(
+      `chaos: all faults and checks, ${nodes} members, about 20 requests/s`,
+      'virtual s/s',
+      rates,
+      'one thread',
+    );
   });
 }

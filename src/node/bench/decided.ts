@@ -31,7 +31,12 @@ const cpuSeconds = (): number => {
 export function rows(): readonly Row[] {
   const loaded = loadScenario('decided', RUN, PROGRAMS);
   if (loaded.type === 'error') throw new Error(loaded.message);
-  const run: PlayedRun = { spec: loaded.spec, programs: PROGRAMS, base: undefined, until: loaded.end };
+  const run: PlayedRun = {
+    spec: loaded.spec,
+    programs: PROGRAMS,
+    base: undefined,
+    until: loaded.end,
+  };
   const outcome = ['etcd-1', 'etcd-2', 'etcd-3']
     .map((member) => ({ type: 'leader', member, term: 3 }) as const)
     .find((each) => courseOf(run, each));
@@ -43,10 +48,20 @@ export function rows(): readonly Row[] {
     const began = cpuSeconds();
     for (let place = 0; place < PLACES; place++) {
       const line = place % 3 === 0 ? 'untouched' : 'recorded';
-      const comes = replaysFrom({ run, course, outcome, line }, instants[Math.floor((place * instants.length) / PLACES)] ?? 0);
+      const comes = replaysFrom(
+        { run, course, outcome, line },
+        instants[Math.floor((place * instants.length) / PLACES)] ?? 0,
+      );
       for (let seed = 0; seed < REPLAYS / PLACES; seed++) comes(seed);
     }
     times.push(cpuSeconds() - began);
   }
-  return [rowOf(`decided: ${REPLAYS} replays of a run of 10 s, 3 members`, 's', times, 'processor time; the first with cold code')];
+  return [
+    rowOf(
+      `decided: ${REPLAYS} replays of a run of 10 s, 3 members`,
+      's',
+      times,
+      'processor time; the first with cold code',
+    ),
+  ];
 }

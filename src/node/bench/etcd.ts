@@ -29,7 +29,8 @@ async function leaderOf(endpoints: readonly string[]): Promise<string> {
       const { messages } = await client.ask(MaintenanceService.Status, StatusRequest.create({}));
       client.close();
       const [status] = messages;
-      if (status !== undefined && status.leader !== 0n && status.leader === status.header?.memberId) return endpoint;
+      if (status !== undefined && status.leader !== 0n && status.leader === status.header?.memberId)
+        return endpoint;
     }
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
@@ -38,7 +39,10 @@ async function leaderOf(endpoints: readonly string[]): Promise<string> {
 
 /** Requests a second that a real member answers. */
 async function loadReal(endpoint: string, clients: number, gets: boolean): Promise<number> {
-  const connections = Array.from({ length: Math.min(clients, CONNECTIONS_MAX) }, () => new GrpcClient(endpoint));
+  const connections = Array.from(
+    { length: Math.min(clients, CONNECTIONS_MAX) },
+    () => new GrpcClient(endpoint),
+  );
   let answered = 0;
   let end = Infinity;
   const one = async (_: unknown, number: number): Promise<void> => {
@@ -49,7 +53,9 @@ async function loadReal(endpoint: string, clients: number, gets: boolean): Promi
     const get = RangeRequest.create({ key });
     await client.ask(KVService.Put, put);
     while (performance.now() < end) {
-      const { status, text } = gets ? await client.ask(KVService.Range, get) : await client.ask(KVService.Put, put);
+      const { status, text } = gets
+        ? await client.ask(KVService.Range, get)
+        : await client.ask(KVService.Put, put);
       if (status !== 0) throw new Error(text);
       answered++;
     }
@@ -66,7 +72,8 @@ async function loadReal(endpoint: string, clients: number, gets: boolean): Promi
 
 /** Rows for `npm run bench`. */
 export async function rows(): Promise<readonly Row[]> {
-  if (!hasEtcd) throw new Error('there is no etcd on this machine: install one, or name one by ETCD');
+  if (!hasEtcd)
+    throw new Error('there is no etcd on this machine: install one, or name one by ETCD');
   const real = await startEtcd(3);
   const harness = await openHarness();
   const all: Row[] = [];
@@ -78,10 +85,21 @@ export async function rows(): Promise<readonly Row[]> {
         const [theirs, ours]: [number[], number[]] = [[], []];
         for (let i = 0; i < REPETITIONS; i++) {
           theirs.push(await loadReal(leader, clients, gets));
-          ours.push(await harness.load(false, { clients, valueBytes: VALUE_BYTES, wallMillis: MILLIS, gets }));
+          ours.push(
+            await harness.load(false, {
+              clients,
+              valueBytes: VALUE_BYTES,
+              wallMillis: MILLIS,
+              gets,
+            }),
+          );
         }
         const ratios = ours.map((own, at) => own / (theirs[at] ?? NaN));
-        all.push(rowOf(`${what}, real`, '/s', theirs), rowOf(`${what}, ours`, '/s', ours), rowOf(`${what}, ours to real`, '×', ratios));
+        all.push(
+          rowOf(`${what}, real`, '/s', theirs),
+          rowOf(`${what}, ours`, '/s', ours),
+          rowOf(`${what}, ours to real`, '×', ratios),
+        );
       }
     }
   } finally {

@@ -33,14 +33,22 @@ interface Workload {
 
 async function answer<Response>(reply: Promise<Reply<Response>>): Promise<Response> {
   const { status, text, messages } = await reply;
-  if (status !== 0 || messages[0] === undefined) throw new Error(`a request failed with status ${status}: ${text}`);
+  if (status !== 0 || messages[0] === undefined)
+    throw new Error(`a request failed with status ${status}: ${text}`);
   return messages[0];
 }
 
 const key = utf8('a');
-const get = (client: GrpcClient) => answer(client.ask(KVService.Range, { ...RangeRequest.decode(EMPTY_BYTES), key }));
+const get = (client: GrpcClient) =>
+  answer(client.ask(KVService.Range, { ...RangeRequest.decode(EMPTY_BYTES), key }));
 const put = (bytes: number) => (client: GrpcClient) =>
-  answer(client.ask(KVService.Put, { ...PutRequest.decode(EMPTY_BYTES), key, value: new Uint8Array(bytes).fill(120) }));
+  answer(
+    client.ask(KVService.Put, {
+      ...PutRequest.decode(EMPTY_BYTES),
+      key,
+      value: new Uint8Array(bytes).fill(120),
+    }),
+  );
 
 async function grantAndRevoke(client: GrpcClient): Promise<void> {
   const { ID } = await answer(client.ask(LeaseService.LeaseGrant, { TTL: 600n, ID: 0n }));
@@ -49,7 +57,12 @@ async function grantAndRevoke(client: GrpcClient): Promise<void> {
 
 async function watchAndCancel(client: GrpcClient): Promise<void> {
   const watch = client.open(WatchService.Watch);
-  watch.send({ requestUnion: { type: 'createRequest', value: { ...WatchCreateRequest.decode(EMPTY_BYTES), key } } });
+  watch.send({
+    requestUnion: {
+      type: 'createRequest',
+      value: { ...WatchCreateRequest.decode(EMPTY_BYTES), key },
+    },
+  });
   await watch.until(1);
   if (watch.messages.length === 0) throw new Error('a watch was not created');
   watch.stream.destroy();
@@ -61,7 +74,13 @@ const WORKLOADS: readonly Workload[] = [
   { name: 'reads', requests: 100_000, concurrency: 100, send: get },
   { name: 'leases', requests: 200_000, concurrency: 100, send: grantAndRevoke },
   { name: 'watches', requests: 40_000, concurrency: 100, send: watchAndCancel },
-  { name: 'traced-reads', requests: 100_000, concurrency: 100, flags: ['--trace', devNull], send: get },
+  {
+    name: 'traced-reads',
+    requests: 100_000,
+    concurrency: 100,
+    flags: ['--trace', devNull],
+    send: get,
+  },
 ];
 
 async function firstEndpoint(output: Readable | null): Promise<string> {
@@ -72,7 +91,14 @@ async function firstEndpoint(output: Readable | null): Promise<string> {
   throw new Error('the cluster opened no client ports');
 }
 
-async function measure({ name, requests, concurrency, compactEvery, flags = [], send }: Workload): Promise<readonly Row[]> {
+async function measure({
+  name,
+  requests,
+  concurrency,
+  compactEvery,
+  flags = [],
+  send,
+}: Workload): Promise<readonly Row[]> {
   const cluster = fork(PROGRAM, ['--headless', '--seed', '7', '--client-port', '0', ...flags], {
     execArgv: ['--expose-gc', '--import', 'tsx', '--import', PROBE.href],
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
@@ -85,7 +111,12 @@ async function measure({ name, requests, concurrency, compactEvery, flags = [], 
     for (let sent = concurrency; readings.length < SAMPLES; sent += concurrency) {
       await Promise.all(Array.from({ length: concurrency }, () => send(client)));
       if (compactEvery !== undefined && sent % compactEvery === 0)
-        await answer(client.ask(KVService.Compact, { revision: (await get(client)).header?.revision ?? 0n, physical: true }));
+        await answer(
+          client.ask(KVService.Compact, {
+            revision: (await get(client)).header?.revision ?? 0n,
+            physical: true,
+          }),
+        );
       if (sent < ((readings.length + 1) * requests) / SAMPLES) continue;
       cluster.send('read');
       const [reading] = (await once(cluster, 'message')) as [MemoryReading]; // sent by the probe
@@ -115,8 +146,10 @@ async function measure({ name, requests, concurrency, compactEvery, flags = [], 
 export async function rows(): Promise<readonly Row[]> {
   const { WORKLOAD, REQUESTS } = process.env;
   const chosen = WORKLOADS.filter(({ name }) => WORKLOAD === undefined || name === WORKLOAD);
-  if (chosen.length === 0) throw new Error(`WORKLOAD must be one of ${WORKLOADS.map(({ name }) => name).join(', ')}`);
+  if (chosen.length === 0)
+    throw new Error(`WORKLOAD must be one of ${WORKLOADS.map(({ name }) => name).join(', ')}`);
   const all: Row[] = [];
-  for (const workload of chosen) all.push(...(await measure({ ...workload, requests: Number(REQUESTS ?? workload.requests) })));
+  for (const workload of chosen)
+    all.push(...(await measure({ ...workload, requests: Number(REQUESTS ?? workload.requests) })));
   return all;
 }

@@ -32,7 +32,8 @@ const NOW = `Number(document.querySelector('[role="slider"][aria-valuetext]')?.g
 
 function describe({ at, parts }: Sample): string {
   const held = parts.map(
-    ({ name, objects, embedder, buffers }) => `${name} ${[objects, embedder, buffers].map((b) => (b / MEBIBYTE).toFixed(1)).join('+')}`,
+    ({ name, objects, embedder, buffers }) =>
+      `${name} ${[objects, embedder, buffers].map((b) => (b / MEBIBYTE).toFixed(1)).join('+')}`,
   );
   return `${(at / 60_000).toFixed(1)} min: ${(heapBytes(parts) / MEBIBYTE).toFixed(1)} MiB (${held.join(', ')})`;
 }
@@ -52,7 +53,10 @@ const SITUATIONS: readonly Situation[] = [
   {
     what: '2 puts/s, compacted',
     flags: '--snapshot-count 100 --catch-up-entries 50',
-    lines: [LOAD, "while sleep 60; do etcdctl compact $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision'); done"],
+    lines: [
+      LOAD,
+      "while sleep 60; do etcdctl compact $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision'); done",
+    ],
   },
 ];
 
@@ -60,12 +64,22 @@ const SITUATIONS: readonly Situation[] = [
 async function leastOf(heap: HeapUsage): Promise<readonly HeapPart[]> {
   const readings: (readonly HeapPart[])[] = [];
   for (let i = 0; i < READINGS; i++) readings.push(await heap.read());
-  return readings.reduce((least, reading) => (heapBytes(reading) < heapBytes(least) ? reading : least));
+  return readings.reduce((least, reading) =>
+    heapBytes(reading) < heapBytes(least) ? reading : least,
+  );
 }
 
-async function hour(browser: Browser, address: string, { what, flags, lines }: Situation): Promise<readonly Row[]> {
+async function hour(
+  browser: Browser,
+  address: string,
+  { what, flags, lines }: Situation,
+): Promise<readonly Row[]> {
   // The page's policy would refuse what Playwright evaluates as text.
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US', bypassCSP: true });
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    locale: 'en-US',
+    bypassCSP: true,
+  });
   const page = await context.newPage();
   await page.goto(address);
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
@@ -93,7 +107,9 @@ async function hour(browser: Browser, address: string, { what, flags, lines }: S
   const name = `memory: ${MINUTES} virtual min, 5 members, ${what}`;
   return [
     rowOf(`${name}: page and workers`, 'MiB', held, `${SAMPLES} times, after collection`),
-    rowOf(`${name}: growth of the second half`, 'MiB', [(half.at(-1) ?? 0) - (held[SAMPLES / 2 - 1] ?? 0)]),
+    rowOf(`${name}: growth of the second half`, 'MiB', [
+      (half.at(-1) ?? 0) - (held[SAMPLES / 2 - 1] ?? 0),
+    ]),
     rowOf(`${name}: speed`, 'virtual s/s', [speed], `load ${load1.toFixed(0)} at the beginning`),
   ];
 }
@@ -101,14 +117,18 @@ async function hour(browser: Browser, address: string, { what, flags, lines }: S
 /** Rows for `npm run bench`. */
 export async function rows(): Promise<readonly Row[]> {
   await build({ configFile: 'vite.config.ts', logLevel: 'warn' });
-  const server = await preview({ configFile: 'vite.config.ts', preview: { port: 4320, strictPort: false } });
+  const server = await preview({
+    configFile: 'vite.config.ts',
+    preview: { port: 4320, strictPort: false },
+  });
   const browser = await chromium.launch(CHROMIUM);
   const address = server.resolvedUrls?.local[0] ?? '';
   try {
     const rows: Row[] = [];
     const only = process.env['MEMORY_ONLY'];
     for (const situation of SITUATIONS)
-      if (only === undefined || situation.what === only) rows.push(...(await hour(browser, address, situation)));
+      if (only === undefined || situation.what === only)
+        rows.push(...(await hour(browser, address, situation)));
     return rows;
   } finally {
     await browser.close();

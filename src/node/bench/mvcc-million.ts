@@ -36,7 +36,8 @@ function times(n: number, run: (i: number) => void): readonly number[] {
   return [...all.sort()];
 }
 
-const at = (sorted: readonly number[], part: number): number => sorted[Math.floor((sorted.length - 1) * part)] ?? NaN;
+const at = (sorted: readonly number[], part: number): number =>
+  sorted[Math.floor((sorted.length - 1) * part)] ?? NaN;
 
 /** Median, and the 1st and 99th of a hundred instead of the extremes. */
 function rowOfTimes(name: string, sorted: readonly number[], note?: string): Row {
@@ -71,7 +72,12 @@ function load(store: MvccStore): Row[] {
   return [
     rowOf('million keys: load', 's', [seconds], note),
     rowOfTimes('million keys: put while loading', puts, 'low and high: 1 % and 99 %'),
-    rowOf('million keys: memory', 'MiB', [after - before], `keys alone ${(order - before).toFixed(0)} MiB`),
+    rowOf(
+      'million keys: memory',
+      'MiB',
+      [after - before],
+      `keys alone ${(order - before).toFixed(0)} MiB`,
+    ),
   ];
 }
 
@@ -115,10 +121,19 @@ function compaction(store: MvccStore): Row[] {
     }
   }
   const sorted = steps.toSorted((a, b) => a - b);
-  const row = (name: string, median: number): Row => ({ name, unit: 'ms', median, low: sorted[0] ?? NaN, high: sorted.at(-1) ?? NaN });
+  const row = (name: string, median: number): Row => ({
+    name,
+    unit: 'ms',
+    median,
+    low: sorted[0] ?? NaN,
+    high: sorted.at(-1) ?? NaN,
+  });
   return [
     rowOf('compaction of 1,000,000 revisions: scheduling', 'ms', [scheduling]),
-    { ...row('compaction of 1,000,000 revisions: a step', at(sorted, 0.5)), note: `${sorted.length} steps, ${commits} commits` },
+    {
+      ...row('compaction of 1,000,000 revisions: a step', at(sorted, 0.5)),
+      note: `${sorted.length} steps, ${commits} commits`,
+    },
   ];
 }
 

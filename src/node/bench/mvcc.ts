@@ -110,7 +110,8 @@ function walRate(batch: number): number {
   return rate(PUTS, () => {
     for (let index = 1; index <= PUTS; index += batch) {
       const entries: WalEntry[] = [];
-      for (let i = 0; i < batch; i++) entries.push({ type: 'EntryNormal', term: term(1), index: logIndex(index + i), data });
+      for (let i = 0; i < batch; i++)
+        entries.push({ type: 'EntryNormal', term: term(1), index: logIndex(index + i), data });
       wal.save({ term: term(1), vote: nodeId(1n), commit: logIndex(index) }, entries);
       wal.sync();
     }

@@ -24,7 +24,11 @@ async function type(page: Page, line: string): Promise<void> {
 /** A cluster of seven that has elected, at real time, with everything open. */
 async function open(browser: Browser, address: string): Promise<Page> {
   // The page's policy would refuse what is evaluated as text.
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US', bypassCSP: true });
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    locale: 'en-US',
+    bypassCSP: true,
+  });
   const page = await context.newPage();
   await page.goto(address);
   for (const panel of PANELS) await page.getByRole('button', { name: panel, exact: true }).click();
@@ -40,7 +44,9 @@ async function open(browser: Browser, address: string): Promise<Page> {
 async function windows(browser: Browser, page: Page): Promise<readonly FrameTimes[]> {
   const found: FrameTimes[] = [];
   for (let i = 0; i < WINDOWS; i++) {
-    await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
+    await browser.startTracing(page, {
+      categories: ['toplevel', 'devtools.timeline', '__metadata'],
+    });
     await page.waitForTimeout(WINDOW_MILLIS);
     found.push(frameTimes((await browser.stopTracing()).toString('utf8')));
   }
@@ -83,15 +89,26 @@ const WATCH = `(() => {
 })()`;
 
 async function scrubs(page: Page): Promise<Row> {
-  await page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Pause', exact: true }).click();
+  await page
+    .getByRole('region', { name: 'Time' })
+    .getByRole('button', { name: 'Pause', exact: true })
+    .click();
   await page.evaluate(WATCH);
   await page.getByRole('slider', { name: 'Go to a moment of the run' }).focus();
   for (let i = 0; i < SCRUBS; i++) {
     await page.keyboard.press('PageDown');
     await page.waitForTimeout(400);
   }
-  const samples = v.parse(v.pipe(v.array(v.number()), v.minLength(1)), await page.evaluate('window.scrubs'));
-  return rowOf('page: from a key on the tape to another instant shown, 7 members', 'ms', samples, 'a second back each time, idle cluster');
+  const samples = v.parse(
+    v.pipe(v.array(v.number()), v.minLength(1)),
+    await page.evaluate('window.scrubs'),
+  );
+  return rowOf(
+    'page: from a key on the tape to another instant shown, 7 members',
+    'ms',
+    samples,
+    'a second back each time, idle cluster',
+  );
 }
 
 /** Collects what the browser itself measures of a page: paints, and events until the frame that shows them. */
@@ -111,7 +128,11 @@ const VISITS = 7;
 async function visits(browser: Browser, address: string): Promise<readonly Row[]> {
   const found: v.InferOutput<typeof MEASURED>[] = [];
   for (let i = 0; i < VISITS; i++) {
-    const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US', bypassCSP: true });
+    const context = await browser.newContext({
+      viewport: { width: 1440, height: 900 },
+      locale: 'en-US',
+      bypassCSP: true,
+    });
     const page = await context.newPage();
     await page.addInitScript(OBSERVE);
     await page.goto(address);
@@ -151,8 +172,12 @@ async function visits(browser: Browser, address: string): Promise<readonly Row[]
 
 /** Rows for `npm run bench`. */
 export async function rows(): Promise<readonly Row[]> {
-  if (!existsSync('dist/index.html')) await build({ configFile: 'vite.config.ts', logLevel: 'warn' });
-  const server = await preview({ configFile: 'vite.config.ts', preview: { port: 4310, strictPort: false } });
+  if (!existsSync('dist/index.html'))
+    await build({ configFile: 'vite.config.ts', logLevel: 'warn' });
+  const server = await preview({
+    configFile: 'vite.config.ts',
+    preview: { port: 4310, strictPort: false },
+  });
   const browser = await chromium.launch(CHROMIUM);
   try {
     const address = server.resolvedUrls?.local[0] ?? '';
@@ -162,7 +187,10 @@ export async function rows(): Promise<readonly Row[]> {
     const scrub = await scrubs(calm);
     await calm.context().close();
     const busy = await open(browser, address);
-    await type(busy, 'play traffic start --clients 16 --rate 1000 --mix put --keys 1000 --size 128');
+    await type(
+      busy,
+      'play traffic start --clients 16 --rate 1000 --mix put --keys 1000 --size 128',
+    );
     await busy.waitForTimeout(2000);
     const loaded = frameRows('7 members at 1× under 1,000 puts/s', await windows(browser, busy));
     return [...first, ...idle, scrub, ...loaded];

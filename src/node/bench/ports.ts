@@ -33,9 +33,13 @@ interface Cluster {
 /** A cluster in a process of its own, as users have it. */
 async function beginHeadless(): Promise<Cluster> {
   const beside = ['--', process.execPath, '-e', TELL_AND_WAIT];
-  const child = spawn(process.execPath, ['--import', 'tsx', PROGRAM, '--headless', '--client-port', '0', ...beside], {
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
+  const child = spawn(
+    process.execPath,
+    ['--import', 'tsx', PROGRAM, '--headless', '--client-port', '0', ...beside],
+    {
+      stdio: ['ignore', 'pipe', 'ignore'],
+    },
+  );
   const [said] = (await once(child.stdout, 'data')) as [Buffer]; // what the event gives
   const exited = once(child, 'exit');
   return {
@@ -50,9 +54,13 @@ async function beginHeadless(): Promise<Cluster> {
 /** The cluster of a page in Chromium, which draws it meanwhile. */
 async function beginInPage(): Promise<Cluster> {
   const browser = await chromium.launch(CHROMIUM);
-  const child = spawn(process.execPath, ['--import', 'tsx', PROGRAM, '--no-open', '--port', '0', '--client-port', '0'], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const child = spawn(
+    process.execPath,
+    ['--import', 'tsx', PROGRAM, '--no-open', '--port', '0', '--client-port', '0'],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
   const end = async (): Promise<void> => {
     child.kill();
     await browser.close();
@@ -61,7 +69,8 @@ async function beginInPage(): Promise<Cluster> {
   for await (const line of createInterface(child.stdout)) {
     if (line.startsWith('http:')) await page.goto(line);
     const endpoints = /--endpoints=(\S+)/.exec(line)?.[1]?.split(',') ?? [];
-    if (endpoints.length === 3) return { endpoints: endpoints.map((endpoint) => `http://${endpoint}`), end };
+    if (endpoints.length === 3)
+      return { endpoints: endpoints.map((endpoint) => `http://${endpoint}`), end };
   }
   await end();
   throw new Error('the page opened no client ports');
@@ -73,7 +82,11 @@ async function load(endpoints: readonly string[], clients: number): Promise<read
   const end = performance.now() + MILLIS;
   const one = async (_: unknown, number: number): Promise<void> => {
     const client = new GrpcClient(endpoints[number % endpoints.length] ?? '');
-    const put = { ...PutRequest.decode(EMPTY_BYTES), key: utf8(`bench/${number}`), value: new Uint8Array(256) };
+    const put = {
+      ...PutRequest.decode(EMPTY_BYTES),
+      key: utf8(`bench/${number}`),
+      value: new Uint8Array(256),
+    };
     while (performance.now() < end) {
       const began = performance.now();
       const { status, text } = await client.ask(KVService.Put, put);

@@ -29,11 +29,28 @@ function startMembers(count: number): Member[] {
   const voters = Array.from({ length: count }, (_, i) => nodeId(BigInt(i + 1)));
   return voters.map((id) => {
     const storage = new MemoryStorage();
-    const confState = { voters, votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
+    const confState = {
+      voters,
+      votersOutgoing: [],
+      learners: [],
+      learnersNext: [],
+      autoLeave: false,
+    };
     storage.applySnapshot({ index: logIndex(1), term: term(1), confState, data: EMPTY_BYTES });
     storage.setHardState({ term: term(1), vote: nodeId(0n), commit: logIndex(1) });
-    const config = { id, storage, electionTicks: 10, heartbeatTicks: 1, applied: logIndex(1), prng: createPrng(1, `election/${id}`) };
-    return { node: RawNode.start({ ...config, maxInflightMessages: 512, maxSizePerMessage: 1 << 20 }), storage, applied: 1 };
+    const config = {
+      id,
+      storage,
+      electionTicks: 10,
+      heartbeatTicks: 1,
+      applied: logIndex(1),
+      prng: createPrng(1, `election/${id}`),
+    };
+    return {
+      node: RawNode.start({ ...config, maxInflightMessages: 512, maxSizePerMessage: 1 << 20 }),
+      storage,
+      applied: 1,
+    };
   });
 }
 
@@ -51,7 +68,8 @@ function settle(members: readonly Member[]): void {
       member.applied = ready.committedEntries.at(-1)?.index ?? member.applied;
       queue.push(...ready.messages);
       member.node.advance();
-      if (member.applied - member.storage.firstIndex() > 2 * KEEP) member.storage.compact(logIndex(member.applied - KEEP));
+      if (member.applied - member.storage.firstIndex() > 2 * KEEP)
+        member.storage.compact(logIndex(member.applied - KEEP));
     }
     for (const message of queue) members[Number(message.to) - 1]?.node.step(message);
     queue.length = 0;
@@ -128,12 +146,22 @@ function commitIndexRows(voters: number): Row[] {
   const ids = Array.from({ length: voters }, (_, i) => nodeId(BigInt(i + 1)));
   const acked = new Map<NodeId, number>(ids.map((id, i) => [id, 1000 + ((i * 7) % voters)]));
   const lookup = (id: NodeId): number | undefined => acked.get(id);
-  return timeAndBytes(`raft: commit index of ${voters} voters`, 'ns', 100_000, () => void majorityCommitted(ids, lookup));
+  return timeAndBytes(
+    `raft: commit index of ${voters} voters`,
+    'ns',
+    100_000,
+    () => void majorityCommitted(ids, lookup),
+  );
 }
 
 function statusRows(count: number): Row[] {
   const { leader } = startCluster(count);
-  return timeAndBytes(`raft: status of ${count} members`, 'µs', 2000, () => void leader.node.status());
+  return timeAndBytes(
+    `raft: status of ${count} members`,
+    'µs',
+    2000,
+    () => void leader.node.status(),
+  );
 }
 
 /** Commits a second, and what one allocates. */
@@ -147,7 +175,12 @@ function commitRows(count: number, batch: number, total: number): Row[] {
       repeat(() => commitRate(count, batch, total)),
       note,
     ),
-    rowOf(`${name}, allocated`, 'bytes/commit', commitBytes(count, batch), 'on all members together'),
+    rowOf(
+      `${name}, allocated`,
+      'bytes/commit',
+      commitBytes(count, batch),
+      'on all members together',
+    ),
   ];
 }
 

@@ -30,7 +30,11 @@ async function run(page: Page, line: string, until: string): Promise<number> {
   await command(page).fill(line);
   const begun = performance.now();
   await page.keyboard.press('Enter');
-  await page.getByRole('log', { name: 'Terminal output' }).getByText(until, { exact: true }).last().waitFor({ timeout: 120_000 });
+  await page
+    .getByRole('log', { name: 'Terminal output' })
+    .getByText(until, { exact: true })
+    .last()
+    .waitFor({ timeout: 120_000 });
   return performance.now() - begun;
 }
 
@@ -42,11 +46,20 @@ async function typing(page: Page, what: string): Promise<Row> {
   const samples: unknown = await page.evaluate('window.keyTimes');
   await command(page).fill('');
   const times = Array.isArray(samples) ? samples.map(Number) : [];
-  return rowOf(`terminal: key to the end of its frame, ${what}`, 'ms', times, `${times.length} keys, a cluster of three playing`);
+  return rowOf(
+    `terminal: key to the end of its frame, ${what}`,
+    'ms',
+    times,
+    `${times.length} keys, a cluster of three playing`,
+  );
 }
 
 async function measure(browser: Browser, address: string): Promise<readonly Row[]> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US', bypassCSP: true });
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    locale: 'en-US',
+    bypassCSP: true,
+  });
   const page = await context.newPage();
   await page.goto(address);
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
@@ -58,17 +71,34 @@ async function measure(browser: Browser, address: string): Promise<readonly Row[
   await page.getByLabel('Pace').selectOption('fastest');
   const samples: number[] = [];
   for (let i = 0; i < LOOPS; i++) {
-    const millis = await run(page, `for i in $(seq 1 1000); do etcdctl put k$i v$i; done; echo end-${i}`, `end-${i}`);
+    const millis = await run(
+      page,
+      `for i in $(seq 1 1000); do etcdctl put k$i v$i; done; echo end-${i}`,
+      `end-${i}`,
+    );
     samples.push(millis / 1000);
   }
   await context.close();
-  return [empty, full, rowOf('terminal: a loop of 1,000 etcdctl put', 's', samples, 'at full speed, three members in workers')];
+  return [
+    empty,
+    full,
+    rowOf(
+      'terminal: a loop of 1,000 etcdctl put',
+      's',
+      samples,
+      'at full speed, three members in workers',
+    ),
+  ];
 }
 
 /** Rows for `npm run bench`. */
 export async function rows(): Promise<readonly Row[]> {
-  if (!existsSync('dist/index.html')) await build({ configFile: 'vite.config.ts', logLevel: 'warn' });
-  const server = await preview({ configFile: 'vite.config.ts', preview: { port: 4310, strictPort: false } });
+  if (!existsSync('dist/index.html'))
+    await build({ configFile: 'vite.config.ts', logLevel: 'warn' });
+  const server = await preview({
+    configFile: 'vite.config.ts',
+    preview: { port: 4310, strictPort: false },
+  });
   const browser = await chromium.launch(CHROMIUM);
   try {
     return await measure(browser, server.resolvedUrls?.local[0] ?? '');

@@ -34,7 +34,18 @@ const wallMicros = (): number => Number(process.hrtime.bigint()) / 1000;
 /** Twenty clients that write once a second each. */
 function writers(endpoints: string): TimedCommand {
   const argv = ['writer', '--endpoints', endpoints, '--lanes', '20', '--pause-ms', '1000'];
-  return { at: 3_000_000, command: { type: 'start', process: 'load', client: 'load', argv, env: {}, stdin: undefined, columns: 0 } };
+  return {
+    at: 3_000_000,
+    command: {
+      type: 'start',
+      process: 'load',
+      client: 'load',
+      argv,
+      env: {},
+      stdin: undefined,
+      columns: 0,
+    },
+  };
 }
 
 /** Rows for `npm run bench`. */
@@ -92,9 +103,24 @@ export async function rows(): Promise<readonly Row[]> {
   }
   const run = `${MINUTES} min, ${NODES} members, 20 puts/s`;
   return [
-    rowOf(`travel: an instant of ${run}`, 'ms', seeks, `checkpoints ${PAST_INTERVAL_MICROS / 1e6} s apart`),
-    rowOf(`travel: processor time of an instant of ${run}`, 'ms', cpu, 'collection of garbage included'),
+    rowOf(
+      `travel: an instant of ${run}`,
+      'ms',
+      seeks,
+      `checkpoints ${PAST_INTERVAL_MICROS / 1e6} s apart`,
+    ),
+    rowOf(
+      `travel: processor time of an instant of ${run}`,
+      'ms',
+      cpu,
+      'collection of garbage included',
+    ),
     rowOf(`travel: replay of all of ${run}`, 's', [whole], 'with its checkpoints'),
-    rowOf(`travel: checkpoints of ${run}`, 'MiB', [pool.size / MEBIBYTE], `${past.times.length} of them`),
+    rowOf(
+      `travel: checkpoints of ${run}`,
+      'MiB',
+      [pool.size / MEBIBYTE],
+      `${past.times.length} of them`,
+    ),
   ];
 }

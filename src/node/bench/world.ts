@@ -18,8 +18,14 @@ const LANES = 100;
 const wall = (): number => Number(process.hrtime.bigint()) / 1e9;
 
 /** A cluster with a leader, and its host. */
-function cluster(nodes: number, seed: number): { readonly sim: Simulator; readonly host: ReturnType<typeof createEtcdHost> } {
-  const sim = Simulator.begin({ spec: newRunSpec(seed, { ...defaultRunOptions(), nodes }), programs: LOAD_PROGRAMS });
+function cluster(
+  nodes: number,
+  seed: number,
+): { readonly sim: Simulator; readonly host: ReturnType<typeof createEtcdHost> } {
+  const sim = Simulator.begin({
+    spec: newRunSpec(seed, { ...defaultRunOptions(), nodes }),
+    programs: LOAD_PROGRAMS,
+  });
   const host = createEtcdHost();
   if (!playWhileNot(sim, host, () => leaderName(sim) !== undefined, simTime(30_000_000)))
     throw new Error('no leader within 30 virtual seconds');

@@ -18,7 +18,12 @@ function benchNames(): string[] {
 }
 
 function isBenchModule(module: unknown): module is BenchModule {
-  return typeof module === 'object' && module !== null && 'rows' in module && typeof module.rows === 'function';
+  return (
+    typeof module === 'object' &&
+    module !== null &&
+    'rows' in module &&
+    typeof module.rows === 'function'
+  );
 }
 
 /** Loads and runs one benchmark. @throws Error if the file exports no `rows`, and whatever the benchmark throws */
@@ -37,9 +42,18 @@ function figure(value: number): string {
 function table(rows: readonly Row[]): string {
   const cells = [
     ['benchmark', 'median', 'low', 'high', 'unit', 'note'],
-    ...rows.map((row) => [row.name, figure(row.median), figure(row.low), figure(row.high), row.unit, row.note ?? '']),
+    ...rows.map((row) => [
+      row.name,
+      figure(row.median),
+      figure(row.low),
+      figure(row.high),
+      row.unit,
+      row.note ?? '',
+    ]),
   ];
-  const widths = [0, 1, 2, 3, 4, 5].map((column) => Math.max(...cells.map((line) => line[column]?.length ?? 0)));
+  const widths = [0, 1, 2, 3, 4, 5].map((column) =>
+    Math.max(...cells.map((line) => line[column]?.length ?? 0)),
+  );
   const isNumber = (column: number): boolean => column >= 1 && column <= 3;
   const text = (cell: string, column: number): string =>
     isNumber(column) ? cell.padStart(widths[column] ?? 0) : cell.padEnd(widths[column] ?? 0);
@@ -56,10 +70,15 @@ async function main(args: readonly string[]): Promise<number> {
   const names = benchNames();
   const unknown = args.find((arg) => arg.startsWith('-') && arg !== '--json');
   if (unknown !== undefined) {
-    console.error(`no option ${unknown}; usage: npm run bench [-- NAME… --json], with NAMEs of: ${names.join(', ')}`);
+    console.error(
+      `no option ${unknown}; usage: npm run bench [-- NAME… --json], with NAMEs of: ${names.join(', ')}`,
+    );
     return 2;
   }
-  const chosen = wanted.length === 0 ? names : names.filter((name) => wanted.some((word) => name.includes(word)));
+  const chosen =
+    wanted.length === 0
+      ? names
+      : names.filter((name) => wanted.some((word) => name.includes(word)));
   if (chosen.length === 0) {
     console.error(`no benchmark ${wanted.join(', ')}; there are: ${names.join(', ') || 'none'}`);
     return 1;

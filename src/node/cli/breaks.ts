@@ -23,7 +23,10 @@ const HEAD =
 function keepDefect(rule: BrokenRule, issue: number, said: string, text: string): void {
   const head = `# etcd's issue ${issue}, brought back by --break ${rule}. What holds without it: ${said}.\n`;
   const play = `# npm run scenario -- testdata/regressions/${rule}.play --check --break ${rule}\n`;
-  writeFileSync(fileURLToPath(new URL(`../../../testdata/regressions/${rule}.play`, import.meta.url)), `${head}${play}${text}`);
+  writeFileSync(
+    fileURLToPath(new URL(`../../../testdata/regressions/${rule}.play`, import.meta.url)),
+    `${head}${play}${text}`,
+  );
 }
 
 /** The rule's row; undefined if nothing was found. */
@@ -33,7 +36,10 @@ function rowOf(rule: BrokenRule): string | undefined {
   const [violation] = found?.result.violations ?? [];
   if (recipe === undefined || found === undefined || violation === undefined) return undefined;
   const { spec, endedAt, mendedAt } = found.result;
-  const short = shrink({ spec, property: violation.property, endedAt, mendedAt, disruption: found.disruption }, createEtcdHost);
+  const short = shrink(
+    { spec, property: violation.property, endedAt, mendedAt, disruption: found.disruption },
+    createEtcdHost,
+  );
   console.log(
     `== ${rule}, seed ${found.seed}\n${short === undefined ? violationText(violation) : `${short.text}# ${violationText(short.violation)}`}`,
   );
@@ -67,10 +73,14 @@ function writeRow(rule: BrokenRule, row: string): void {
 function main(names: readonly string[]): number {
   const unknown = names.find((name) => !BROKEN_RULES.some((rule) => rule === name));
   if (unknown !== undefined) {
-    console.error(`no rule ${unknown}: there are ${BROKEN_RULES.join(', ')}\nusage: npm run breaks [-- RULE…]`);
+    console.error(
+      `no rule ${unknown}: there are ${BROKEN_RULES.join(', ')}\nusage: npm run breaks [-- RULE…]`,
+    );
     return 2;
   }
-  const rules = BROKEN_RULES.filter((rule) => (names.length === 0 ? BREAK_RECIPES[rule] !== undefined : names.includes(rule)));
+  const rules = BROKEN_RULES.filter((rule) =>
+    names.length === 0 ? BREAK_RECIPES[rule] !== undefined : names.includes(rule),
+  );
   const missing = rules.filter((rule) => {
     const row = rowOf(rule);
     if (row === undefined) console.log(`== ${rule}: nothing found`);

@@ -16,7 +16,9 @@ import type { SeedReport } from '#node/cli/chaos/seed-run.ts';
 
 function printCoverage(coverage: Coverage): void {
   for (const [group, names] of Object.entries(COVERAGE_LISTED))
-    console.error(`${group}: ${names.map((name) => `${name} ${coverage.count(group, name)}`).join(', ')}`);
+    console.error(
+      `${group}: ${names.map((name) => `${name} ${coverage.count(group, name)}`).join(', ')}`,
+    );
   const missing = coverage.missing();
   if (missing.length > 0) console.error(`never seen: ${missing.join(', ')}`);
 }
@@ -29,19 +31,38 @@ async function main(args: readonly string[]): Promise<number> {
   }
   const coverage = new Coverage();
   if (read.folder !== undefined) mkdirSync(read.folder, { recursive: true });
-  const sums = { seeds: 0, violations: 0, acknowledged: 0, operations: 0, transfers: 0, changes: 0, joins: 0, installs: 0 };
+  const sums = {
+    seeds: 0,
+    violations: 0,
+    acknowledged: 0,
+    operations: 0,
+    transfers: 0,
+    changes: 0,
+    joins: 0,
+    installs: 0,
+  };
   await runSeeds(read, (report: SeedReport) => {
     sums.seeds++;
     sums.violations += report.violations.length;
-    for (const name of ['acknowledged', 'operations', 'transfers', 'changes', 'joins', 'installs'] as const) sums[name] += report[name];
+    for (const name of [
+      'acknowledged',
+      'operations',
+      'transfers',
+      'changes',
+      'joins',
+      'installs',
+    ] as const)
+      sums[name] += report[name];
     coverage.merge(report.coverage);
-    if (read.folder !== undefined && report.run !== undefined) writeFileSync(join(read.folder, `seed-${report.seed}.play`), report.run);
+    if (read.folder !== undefined && report.run !== undefined)
+      writeFileSync(join(read.folder, `seed-${report.seed}.play`), report.run);
     for (const violation of report.violations) console.log(`seed ${report.seed}: ${violation}`);
     if (report.violations.length === 0) return true;
     console.log(`  replay: ${replayCommand(read, report.seed)}`);
     const rule = read.broken === undefined ? '' : ` --break ${read.broken}`;
     const flags = `--check${report.isCalm ? ' --calm' : ''}${rule}`;
-    if (report.scenario !== undefined) console.log(`  scenario (npm run scenario -- FILE ${flags}):\n${report.scenario}`);
+    if (report.scenario !== undefined)
+      console.log(`  scenario (npm run scenario -- FILE ${flags}):\n${report.scenario}`);
     return read.broken === undefined;
   });
   printCoverage(coverage);

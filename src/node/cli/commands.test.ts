@@ -16,16 +16,22 @@ const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'commands-'));
 beforeAll(() => {
   const commands = ['scenario', 'conformance', 'decided', 'chaos', 'chaos/seed-worker'];
-  execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', folder, ...commands], { cwd: ROOT });
+  execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', folder, ...commands], {
+    cwd: ROOT,
+  });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function run(command: string, ...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [join(folder, `${command}.mjs`), ...args], {
-    cwd: ROOT,
-    encoding: 'utf8',
-    timeout: PATIENCE,
-  });
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [join(folder, `${command}.mjs`), ...args],
+    {
+      cwd: ROOT,
+      encoding: 'utf8',
+      timeout: PATIENCE,
+    },
+  );
   return { status, stdout, stderr, last: stdout.trimEnd().split('\n').at(-1) ?? '' };
 }
 
@@ -37,17 +43,28 @@ function file(text: string): string {
 
 describe('npm run conformance', () => {
   it('fails on a folder without cases', () => {
-    expect(run('conformance', 'raft', mkdtempSync(join(folder, 'empty-')))).toMatchObject({ status: 1, last: '0 passed, 0 failed' });
+    expect(run('conformance', 'raft', mkdtempSync(join(folder, 'empty-')))).toMatchObject({
+      status: 1,
+      last: '0 passed, 0 failed',
+    });
   });
 });
 
 describe('npm run scenario', () => {
   it('prints what the terminal would, the hash last, and writes the trace that the hash is of', () => {
     const trace = join(folder, 'trace');
-    const { status, stdout, last } = run('scenario', file('play until "leader"\netcdctl put a b\nexpect OK\n'), '--hash', '--trace', trace);
+    const { status, stdout, last } = run(
+      'scenario',
+      file('play until "leader"\netcdctl put a b\nexpect OK\n'),
+      '--hash',
+      '--trace',
+      trace,
+    );
     expect(status).toBe(0);
     expect(stdout).toContain('$ etcdctl put a b\nOK\n');
-    expect(last).toBe(`trace sha256 ${createHash('sha256').update(readFileSync(trace)).digest('hex')}`);
+    expect(last).toBe(
+      `trace sha256 ${createHash('sha256').update(readFileSync(trace)).digest('hex')}`,
+    );
   });
 
   it('fails if the file has no commands', () => {
@@ -56,9 +73,14 @@ describe('npm run scenario', () => {
   });
 
   it('ends at the first failed expectation with its line and exit code 1', () => {
-    const { status, stdout, stderr } = run('scenario', file('play until "leader"\netcdctl get a\nexpect nonsense\nplay status\n'));
+    const { status, stdout, stderr } = run(
+      'scenario',
+      file('play until "leader"\netcdctl get a\nexpect nonsense\nplay status\n'),
+    );
     expect(status).toBe(1);
-    expect(stderr).toMatch(/scenario\.play:3: expect nonsense\n {2}expected "nonsense" in the output/);
+    expect(stderr).toMatch(
+      /scenario\.play:3: expect nonsense\n {2}expected "nonsense" in the output/,
+    );
     expect(stdout).not.toContain('play status');
   });
 
@@ -75,10 +97,18 @@ describe('npm run scenario', () => {
 });
 
 describe('npm run decided', () => {
-  const LINES = 'play new --nodes 1 --seed 1\nplay until "leader"\netcdctl put a 1\nplay kill default\nplay run 10ms\n';
+  const LINES =
+    'play new --nodes 1 --seed 1\nplay until "leader"\netcdctl put a 1\nplay kill default\nplay run 10ms\n';
 
   it('says what the outcome turned on, and when', () => {
-    const { status, stdout, last } = run('decided', file(LINES), 'dead', 'default', '--replays', '60');
+    const { status, stdout, last } = run(
+      'decided',
+      file(LINES),
+      'dead',
+      'default',
+      '--replays',
+      '60',
+    );
     expect(status).toBe(0);
     expect(last).toMatch(/^decided \d+\.\d{6} s$/);
     expect(stdout).toContain('  play kill default\n');
@@ -109,7 +139,19 @@ describe('npm run chaos', () => {
   });
 
   it('prints the command that replays a violation, which does', () => {
-    const first = run('chaos', '--seeds', '3..3', '--nodes', '3', '--for', '30s', '--break', 'forget-vote-on-restart', '--shrink', 'off');
+    const first = run(
+      'chaos',
+      '--seeds',
+      '3..3',
+      '--nodes',
+      '3',
+      '--for',
+      '30s',
+      '--break',
+      'forget-vote-on-restart',
+      '--shrink',
+      'off',
+    );
     expect([first.status, first.last]).toEqual([1, '1 seeds, 1 violations']);
     const replay = /replay: npm run chaos -- (.*)/.exec(first.stdout)?.[1]?.split(' ') ?? [];
     expect(run('chaos', ...replay, '--shrink', 'off').stdout).toBe(first.stdout);
@@ -121,7 +163,9 @@ describe('npm run chaos', () => {
     const path = file(`${text}\n`);
     // The second vote is the fault, and is told before a second leader that may come of it.
     expect(found.stdout).toMatch(/^seed \d+: monotone-vote at /m);
-    expect(run('scenario', path, '--check', '--break', 'vote-twice').stdout).toMatch(/^monotone-vote at /m);
+    expect(run('scenario', path, '--check', '--break', 'vote-twice').stdout).toMatch(
+      /^monotone-vote at /m,
+    );
     expect(run('scenario', path, '--check').last).toBe('0 violations');
   });
 

@@ -10,7 +10,10 @@ import { runPorts } from '#node/conformance/etcd/ports.ts';
 import { filesUnder, runEtcdConformance } from '#node/conformance/etcd/run.ts';
 import { runRaftConformance, type ConformanceCount } from '#node/conformance/raft/run.ts';
 
-type Runner = (paths: readonly string[], out: (line: string) => void) => ConformanceCount | Promise<ConformanceCount>;
+type Runner = (
+  paths: readonly string[],
+  out: (line: string) => void,
+) => ConformanceCount | Promise<ConformanceCount>;
 
 /** The kinds of data. */
 const RUNNERS: Readonly<Record<string, Runner>> = {
@@ -28,10 +31,16 @@ function kindOf(path: string): string {
 
 /** Plays each file as what it is. */
 const runAny: Runner = async (paths, out) => {
-  const files = paths.flatMap((path) => [...filesUnder(path, '.jsonl'), ...filesUnder(path, '.txt')]);
+  const files = paths.flatMap((path) => [
+    ...filesUnder(path, '.jsonl'),
+    ...filesUnder(path, '.txt'),
+  ]);
   let count: ConformanceCount = { passed: 0, failed: 0 };
   for (const file of new Set(files)) {
-    const { passed, failed } = (await RUNNERS[kindOf(file)]?.([file], out)) ?? { passed: 0, failed: 1 };
+    const { passed, failed } = (await RUNNERS[kindOf(file)]?.([file], out)) ?? {
+      passed: 0,
+      failed: 1,
+    };
     count = { passed: count.passed + passed, failed: count.failed + failed };
   }
   return count;

@@ -32,7 +32,8 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 
-const USAGE = 'usage: npm run decided -- FILE [CONDITION] [--break RULE] [--replays N] [--seed N] [--json]      (--help explains them)';
+const USAGE =
+  'usage: npm run decided -- FILE [CONDITION] [--break RULE] [--replays N] [--seed N] [--json]      (--help explains them)';
 
 const HELP = `${USAGE}
 
@@ -70,7 +71,9 @@ function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
   try {
     bytes = readFileSync(file === '-' ? 0 : file);
   } catch (error) {
-    throw new Refusal(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new Refusal(
+      `cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`,
+    );
   }
   const read = readScript(bytes, { lessons: true });
   if (read.type !== 'ok') throw new Refusal(`${file}: ${read.message}`);
@@ -91,12 +94,15 @@ function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
 /** What is asked about; undefined if no such guarantee fell. @throws Refusal */
 function readOutcome(text: string, run: PlayedRun): TargetOutcome | undefined {
   const parsed = parsePredicate(text);
-  if (parsed.type === 'error') throw new Refusal(`${text}: ${parsed.message} (at ${parsed.column})`);
+  if (parsed.type === 'error')
+    throw new Refusal(`${text}: ${parsed.message} (at ${parsed.column})`);
   const condition = parsed.predicate;
   if (hasMoments(condition)) throw new Refusal(`${text}: a moment is not how a run ends`);
   if (condition.type !== 'violated') return { type: 'condition', condition };
   const property = fallenIn(run, condition.property);
-  return property === undefined ? completelyChecked(run, condition.property) : { type: 'guarantee', property };
+  return property === undefined
+    ? completelyChecked(run, condition.property)
+    : { type: 'guarantee', property };
 }
 
 const seconds = (micros: number): string => `${(micros / 1e6).toFixed(6)} s`;
@@ -105,7 +111,9 @@ const percent = (share: number): string => `${Math.round(share * 100)}%`;
 function curveLines({ curves }: DecisionPoint): readonly string[] {
   return curves.flatMap(({ line, points }) => [
     '',
-    line === 'recorded' ? 'with all that was done after it' : 'without faults and maintenance after it',
+    line === 'recorded'
+      ? 'with all that was done after it'
+      : 'without faults and maintenance after it',
     ...points.map(({ at, yes, of }) =>
       `${seconds(at).padStart(14)}  ${percent(yes / of).padStart(5)}  ${'█'.repeat(Math.round((yes / of) * BAR))}`.trimEnd(),
     ),
@@ -113,13 +121,27 @@ function curveLines({ curves }: DecisionPoint): readonly string[] {
 }
 
 /** What was done there; where nothing was, what the members did. */
-function stepLines(run: PlayedRun, { at, before, from, to, interventions }: DecisiveStep): readonly string[] {
+function stepLines(
+  run: PlayedRun,
+  { at, before, from, to, interventions }: DecisiveStep,
+): readonly string[] {
   const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; just before is ${seconds(before)}`;
-  if (interventions.length > 0) return ['', head, ...interventions.map(({ command }) => `  ${simCommandLine(command) ?? ''}`)];
+  if (interventions.length > 0)
+    return ['', head, ...interventions.map(({ command }) => `  ${simCommandLine(command) ?? ''}`)];
   const { sim, records } = recordsBetween(run, before, at);
-  const nameOf = (actor: number): string => sim.core.slots[actor - 1]?.name ?? sim.core.clients.get(actor)?.name ?? `${actor}`;
-  const lines = records.map((record) => traceLine(record, nameOf)).filter(({ kind }) => TOLD.test(kind));
-  return ['', head, ...lines.map(({ actor, kind, fields }) => `  ${actor} ${kind} ${fields.map((field) => field.join(' ')).join(', ')}`)];
+  const nameOf = (actor: number): string =>
+    sim.core.slots[actor - 1]?.name ?? sim.core.clients.get(actor)?.name ?? `${actor}`;
+  const lines = records
+    .map((record) => traceLine(record, nameOf))
+    .filter(({ kind }) => TOLD.test(kind));
+  return [
+    '',
+    head,
+    ...lines.map(
+      ({ actor, kind, fields }) =>
+        `  ${actor} ${kind} ${fields.map((field) => field.join(' ')).join(', ')}`,
+    ),
+  ];
 }
 
 /** Kinds of events that decide something by chance. */
@@ -127,7 +149,10 @@ const TOLD = /^(became-|timeout|voted|vote-|message-lost|call-failed)/;
 
 /** One line that is written over, where somebody looks: a long run under load takes minutes. Undefined clears it. */
 function showProgress(progress: Progress | undefined): void {
-  if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${progress === undefined ? '' : `${progress.done} of ${progress.of} replays`}`);
+  if (process.stderr.isTTY)
+    process.stderr.write(
+      `\r\u001B[K${progress === undefined ? '' : `${progress.done} of ${progress.of} replays`}`,
+    );
 }
 
 function main(args: readonly string[]): number {
@@ -149,7 +174,8 @@ function main(args: readonly string[]): number {
   const [file, ...words] = positionals;
   if (file === undefined) throw new Misuse('a file is missing');
   const [most, seed] = [Number(values.replays), Number(values.seed)];
-  if (!Number.isInteger(most) || most < 1 || most > REPLAYS_MAX) throw new Misuse(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
+  if (!Number.isInteger(most) || most < 1 || most > REPLAYS_MAX)
+    throw new Misuse(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
   if (!Number.isSafeInteger(seed) || seed < 0) throw new Misuse('--seed: a whole number from 0');
   const broken = values.break.map((name) => {
     const rule = BROKEN_RULES.find((known) => known === name);
@@ -159,7 +185,10 @@ function main(args: readonly string[]): number {
   const run = readRun(file, broken);
   const text = words.length === 0 ? 'violated' : words.join(' ');
   const outcome = readOutcome(text, run);
-  const answer: Answer = outcome === undefined ? { type: 'absent' } : decideAll({ run, outcome, seed, most }, showProgress);
+  const answer: Answer =
+    outcome === undefined
+      ? { type: 'absent' }
+      : decideAll({ run, outcome, seed, most }, showProgress);
   showProgress(undefined);
   if (values.json === true) console.log(JSON.stringify(answer));
   else if (answer.type === 'absent') console.log('absent');
@@ -167,9 +196,17 @@ function main(args: readonly string[]): number {
   return answer.type === 'absent' ? EXITS.absent : EXITS.answered;
 }
 
-function report(text: string, run: PlayedRun, outcome: TargetOutcome | undefined, decision: DecisionPoint): void {
+function report(
+  text: string,
+  run: PlayedRun,
+  outcome: TargetOutcome | undefined,
+  decision: DecisionPoint,
+): void {
   const { outcomeAt, replays, steps } = decision;
-  const what = outcome?.type === 'guarantee' || outcome?.type === 'checked' ? `violated ${outcome.property}` : text;
+  const what =
+    outcome?.type === 'guarantee' || outcome?.type === 'checked'
+      ? `violated ${outcome.property}`
+      : text;
   const [first] = steps;
   const lines = [
     `${what}: so from ${seconds(outcomeAt)} on; ${replays} replays`,
@@ -185,7 +222,8 @@ try {
   process.exitCode = main(process.argv.slice(2));
 } catch (error) {
   const isMisuse =
-    error instanceof Misuse || (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
+    error instanceof Misuse ||
+    (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
   if (!(error instanceof Refusal) && !isMisuse) throw error;
   console.error(isMisuse ? `${error.message}\n${USAGE}` : error.message);
   process.exitCode = EXITS.unread;

@@ -8,7 +8,12 @@
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
 import { operationText } from '#node/differential/operation.ts';
 import { playSequence, shrink, type Played } from '#node/differential/play.ts';
-import { flagsOf, generate, SEQUENCE_PROFILES, type SequenceProfile } from '#node/differential/generate.ts';
+import {
+  flagsOf,
+  generate,
+  SEQUENCE_PROFILES,
+  type SequenceProfile,
+} from '#node/differential/generate.ts';
 import { gatewayOfEtcd, startRealEtcd, versionOfEtcd } from '#node/differential/real-etcd.ts';
 import { SimulatedTarget, type SimulatedEtcd } from '#node/differential/simulated.ts';
 import type { Operation } from '#node/differential/operation.ts';
@@ -36,7 +41,8 @@ function readArguments(args: readonly string[]): Arguments | string {
   for (let i = 0; i < args.length; i += 2) {
     const name = /^--([a-z]+)$/.exec(args[i] ?? '')?.[1] ?? '';
     const value = args[i + 1];
-    if (!['seeds', 'ops', 'profile', 'etcd', 'port', 'shrink'].includes(name)) return `unknown flag ${args[i] ?? ''}`;
+    if (!['seeds', 'ops', 'profile', 'etcd', 'port', 'shrink'].includes(name))
+      return `unknown flag ${args[i] ?? ''}`;
     if (value === undefined) return `--${name} needs a value`;
     flags.set(name, value);
   }
@@ -45,14 +51,24 @@ function readArguments(args: readonly string[]): Arguments | string {
   const last = Number(seeds?.[2] ?? seeds?.[1] ?? NaN);
   if (!(first <= last)) return `--seeds: A..B, such as 1..200, not ${flags.get('seeds') ?? ''}`;
   const operations = Number(flags.get('ops') ?? '60');
-  if (!Number.isInteger(operations) || operations < 1 || operations > OPERATIONS_MAX) return `--ops: from 1 to ${OPERATIONS_MAX}`;
+  if (!Number.isInteger(operations) || operations < 1 || operations > OPERATIONS_MAX)
+    return `--ops: from 1 to ${OPERATIONS_MAX}`;
   const profile = SEQUENCE_PROFILES.find((name) => name === flags.get('profile'));
-  if (profile === undefined && flags.has('profile')) return `--profile: one of ${SEQUENCE_PROFILES.join(', ')}`;
+  if (profile === undefined && flags.has('profile'))
+    return `--profile: one of ${SEQUENCE_PROFILES.join(', ')}`;
   const port = Number(flags.get('port') ?? '0');
   if (!Number.isInteger(port) || port < 0 || port > 65_534) return '--port: from 0 to 65534';
   const shrinks = flags.get('shrink') ?? 'yes';
   if (shrinks !== 'yes' && shrinks !== 'no') return '--shrink: yes or no';
-  return { first, last, operations, profile, program: flags.get('etcd') ?? 'etcd', port, shrinks: shrinks === 'yes' };
+  return {
+    first,
+    last,
+    operations,
+    profile,
+    program: flags.get('etcd') ?? 'etcd',
+    port,
+    shrinks: shrinks === 'yes',
+  };
 }
 
 const profileOf = (a: Arguments, seed: number): SequenceProfile =>
@@ -71,13 +87,18 @@ async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise
   const replay = `npm run differential -- --seeds ${seed} --ops ${a.operations} --profile ${profile}${a.program === 'etcd' ? '' : ` --etcd ${a.program}`}`;
   if (played.stopped) {
     const fatal = operations[played.steps];
-    console.log(`seed ${seed}: real etcd stopped or hung at step ${played.steps + 1}; the rest was not played`);
+    console.log(
+      `seed ${seed}: real etcd stopped or hung at step ${played.steps + 1}; the rest was not played`,
+    );
     if (fatal !== undefined) console.log(`  ${operationText(fatal, BASE)}`);
   }
   if (played.difference === undefined) return played;
   const least = a.shrinks
     ? await shrink(operations, played.difference, play)
-    : { operations: operations.slice(0, played.difference.at + 1).slice(-1), difference: played.difference };
+    : {
+        operations: operations.slice(0, played.difference.at + 1).slice(-1),
+        difference: played.difference,
+      };
   console.log(`seed ${seed} (${profile}): step ${played.difference.at + 1} differs`);
   for (const op of least.operations) console.log(`  ${operationText(op, BASE)}`);
   console.log(`${least.difference.text}\n  replay: ${replay}`);

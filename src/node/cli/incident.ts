@@ -21,7 +21,8 @@ import { timeText } from '#analysis/incident/log/time.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 
-const USAGE = 'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario [--part N]] FILE…';
+const USAGE =
+  'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario [--part N]] FILE…';
 
 const HELP = `${USAGE}
 
@@ -57,7 +58,9 @@ function filesOf(path: string): readonly Named[] {
   const status = statSync(path, { throwIfNoEntry: false });
   if (status === undefined) throw new Refused(`${path}: no such file`);
   if (!status.isDirectory()) return [{ file: path, isFound: false }];
-  const names = readdirSync(path).filter((name) => LOG_NAME.test(name) && statSync(join(path, name)).isFile());
+  const names = readdirSync(path).filter(
+    (name) => LOG_NAME.test(name) && statSync(join(path, name)).isFile(),
+  );
   if (names.length === 0) throw new Refused(`${path}: no log files in this folder`);
   return names.toSorted().map((name) => ({ file: join(path, name), isFound: true }));
 }
@@ -65,7 +68,9 @@ function filesOf(path: string): readonly Named[] {
 function read(file: string): GivenLog {
   // Said before anything is read: the size alone rules it out.
   if (statSync(file).size > LOG_BYTES_MAX)
-    throw new Refused(`${file}: ${problemText({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false })}`);
+    throw new Refused(
+      `${file}: ${problemText({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false })}`,
+    );
   try {
     return { name: file, bytes: new Uint8Array(readFileSync(file)) };
   } catch (error) {
@@ -76,7 +81,9 @@ function read(file: string): GivenLog {
 function tell(paths: readonly string[]): Incident {
   const files = paths.flatMap(filesOf);
   let logs = files.map(({ file }) => read(file));
-  const year = new Date(Math.max(...files.map(({ file }) => statSync(file).mtimeMs))).getUTCFullYear();
+  const year = new Date(
+    Math.max(...files.map(({ file }) => statSync(file).mtimeMs)),
+  ).getUTCFullYear();
   for (;;) {
     const steps = analyzeIncident(logs, year);
     let step = steps.next();
@@ -84,7 +91,9 @@ function tell(paths: readonly string[]): Incident {
     const result = step.value;
     if (result.type === 'ok') return result.incident;
     const message = `${result.file}: ${told(result.problem)}`;
-    const isOther = files.some(({ file, isFound }) => file === result.file && isFound) && ['no-log', 'empty'].includes(result.problem.type);
+    const isOther =
+      files.some(({ file, isFound }) => file === result.file && isFound) &&
+      ['no-log', 'empty'].includes(result.problem.type);
     if (!isOther || logs.length === 1) throw new Refused(message);
     console.error(`${message}, passed over`);
     logs = logs.filter(({ name }) => name !== result.file);
@@ -97,7 +106,12 @@ const TIMES: readonly string[] = ['at', 'from', 'to', 'until'];
 const asJson = (incident: Incident): string =>
   JSON.stringify(
     incident,
-    (key, value: unknown) => (TIMES.includes(key) && typeof value === 'number' ? (Number.isFinite(value) ? timeText(value) : null) : value),
+    (key, value: unknown) =>
+      TIMES.includes(key) && typeof value === 'number'
+        ? Number.isFinite(value)
+          ? timeText(value)
+          : null
+        : value,
     2,
   );
 
@@ -126,7 +140,8 @@ function main(args: readonly string[]): number {
   else if (values.explain === true) console.log(explain(incident, words).join('\n'));
   else if (values.scenario === true) {
     const [part, parts] = [Number(values.part), partBegins(incident).length];
-    if (!Number.isInteger(part) || part < 1 || part > parts) throw new Error(`--part: from 1 to ${parts} for these logs`);
+    if (!Number.isInteger(part) || part < 1 || part > parts)
+      throw new Error(`--part: from 1 to ${parts} for these logs`);
     if (parts > 1) console.error(words.onePart(part, parts));
     const scenario = playableScenario(playedPart(incident, part - 1), words.notes);
     if (scenario.type === 'error') {

@@ -25,17 +25,28 @@ interface Wanted {
 }
 
 /** What is said of a file, and its verdict; throws what is wrong with the file. */
-function judge(file: string, { model, initial }: Wanted): { readonly lines: readonly string[]; readonly verdict: string } {
+function judge(
+  file: string,
+  { model, initial }: Wanted,
+): { readonly lines: readonly string[]; readonly verdict: string } {
   // Said before anything is read: the size alone rules it out.
-  if (statSync(file).size > FILE_BYTES_MAX) throw new Error(problemText({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
+  if (statSync(file).size > FILE_BYTES_MAX)
+    throw new Error(problemText({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
   const bytes = new Uint8Array(readFileSync(file));
   const text = readText(bytes);
   if (text.type === 'error') throw new Error(problemText(text.problem));
-  const judged = checkHistoryFile(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] });
+  const judged = checkHistoryFile(text.text, {
+    model,
+    initial: initial === undefined ? undefined : [typedValue(initial)],
+  });
   if (judged.type === 'error') {
     const given = detectFileType(bytes);
     const isOther = given.type === 'other' && given.kind !== 'history' && given.kind !== 'data';
-    throw new Error(isOther ? `not a history: it looks like ${kindText(given.kind)}` : `line ${judged.line}: ${judged.message}`);
+    throw new Error(
+      isOther
+        ? `not a history: it looks like ${kindText(given.kind)}`
+        : `line ${judged.line}: ${judged.message}`,
+    );
   }
   const { verdict, operations } = judged;
   switch (verdict.type) {
@@ -43,13 +54,18 @@ function judge(file: string, { model, initial }: Wanted): { readonly lines: read
       return { lines: [`${file}: linearizable`], verdict: verdict.type };
     case 'undecided':
       return {
-        lines: [`${file}: undecided`, `  as a ${judged.model}, ${operations.length} operations: given up after ${verdict.steps} steps`],
+        lines: [
+          `${file}: undecided`,
+          `  as a ${judged.model}, ${operations.length} operations: given up after ${verdict.steps} steps`,
+        ],
         verdict: verdict.type,
       };
     case 'not linearizable': {
       const { part } = verdict;
       const [only, ...others] = part;
-      const isStrange = others.length === 0 && only?.steps.some(({ type }) => type === 'read' || type === 'cas') === true;
+      const isStrange =
+        others.length === 0 &&
+        only?.steps.some(({ type }) => type === 'read' || type === 'cas') === true;
       const rest = part.some(({ revision }) => revision !== undefined)
         ? 'with their revisions'
         : 'and without any one of them (and what saw its value) there is one';
@@ -58,7 +74,14 @@ function judge(file: string, { model, initial }: Wanted): { readonly lines: read
           ? `no order explains these ${part.length} of ${operations.length} operations, ${rest}:`
           : `no order explains this one of ${operations.length} operations${isStrange ? `: nobody wrote what it saw. What was there before can be said by --initial, or --initial '?'` : ''}:`;
       const head = `  as a ${judged.model}, ${which}`;
-      return { lines: [`${file}: not linearizable`, head, ...part.map((one) => `    ${operationText(one)}`)], verdict: verdict.type };
+      return {
+        lines: [
+          `${file}: not linearizable`,
+          head,
+          ...part.map((one) => `    ${operationText(one)}`),
+        ],
+        verdict: verdict.type,
+      };
     }
   }
 }
@@ -70,7 +93,8 @@ function main(args: readonly string[]): number {
     allowPositionals: true,
   });
   const model = MODELS.find((name) => name === values.model);
-  if (values.model !== undefined && model === undefined) throw new Error(`no model ${values.model}: there are ${MODELS.join(', ')}`);
+  if (values.model !== undefined && model === undefined)
+    throw new Error(`no model ${values.model}: there are ${MODELS.join(', ')}`);
   if (files.length === 0) throw new Error('no file');
   let [wrong, unchecked] = [0, 0];
   for (const file of files) {

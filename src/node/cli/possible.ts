@@ -12,7 +12,8 @@ import { STEPS_MAX } from '#analysis/reachability/check.ts';
 import { RULES } from '#analysis/reachability/rules.ts';
 import { POSSIBLE_EXITS, possibleState } from '#analysis/reachability/play-command/possible.ts';
 
-const USAGE = 'usage: npm run possible -- FILE      (- reads standard input, --help explains the file)';
+const USAGE =
+  'usage: npm run possible -- FILE      (- reads standard input, --help explains the file)';
 
 const HELP = `${USAGE}
 
@@ -51,7 +52,11 @@ function main(args: readonly string[]): number {
   const flag = args.find((arg) => arg.startsWith('-') && arg !== '-');
   if (file === undefined || flag !== undefined || more.length > 0) {
     const problem =
-      flag !== undefined ? `unknown flag ${flag}` : file === undefined ? 'a file is missing' : `one file at a time, not ${more[0]} too`;
+      flag !== undefined
+        ? `unknown flag ${flag}`
+        : file === undefined
+          ? 'a file is missing'
+          : `one file at a time, not ${more[0]} too`;
     console.error(`${problem}\n${USAGE}`);
     return POSSIBLE_EXITS.unread;
   }

@@ -14,21 +14,28 @@ export function reportLesson(file: string, text: string, broken: readonly Broken
   const read = readLesson(text);
   if (read.type === 'error') return refuse(file, [read]);
   const { lesson } = read;
-  const played = playLessonSync(lesson, { broken, print: (said) => void process.stdout.write(said) });
+  const played = playLessonSync(lesson, {
+    broken,
+    print: (said) => void process.stdout.write(said),
+  });
   const [language = ''] = lesson.languages;
   console.log(`\n${lesson.title[language] ?? ''}`);
   for (const [i, beat] of played.beats.entries()) {
     const { type, text: said } = lesson.beats[i] ?? { type: 'see', text: lesson.title };
     const right = beat.choices.length === 0 ? '' : ` → ${rightOf(beat).join(', ') || 'none'}`;
-    console.log(`${`${i + 1}`.padStart(3)} ${(beat.to / 1e6).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`);
+    console.log(
+      `${`${i + 1}`.padStart(3)} ${(beat.to / 1e6).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
+    );
   }
   if (played.problem !== undefined) return refuse(file, [played.problem]);
   if (broken.length > 0) return 0;
-  for (const { line, message } of adviceOn(lesson, played)) console.log(`${file}:${line}: could be better: ${message}`);
+  for (const { line, message } of adviceOn(lesson, played))
+    console.log(`${file}:${line}: could be better: ${message}`);
   return refuse(file, checkRules(lesson, played));
 }
 
 function refuse(file: string, problems: readonly LessonProblem[]): number {
-  for (const { line, message } of problems) console.error(`${file}:${line}: ${message.replaceAll('\n', '\n  ')}`);
+  for (const { line, message } of problems)
+    console.error(`${file}:${line}: ${message.replaceAll('\n', '\n  ')}`);
   return problems.length === 0 ? 0 : 1;
 }

@@ -25,7 +25,8 @@ import type { OutputSink } from '#sim/scenario/scenario.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 
-const USAGE = 'usage: npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]';
+const USAGE =
+  'usage: npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]';
 
 interface Arguments {
   readonly file: string;
@@ -61,7 +62,9 @@ export function readArguments(args: readonly string[]): Arguments | string {
     else if (file !== undefined) return `one file at a time, not ${arg} too`;
     else file = arg;
   }
-  return file === undefined ? 'a file is missing' : { file, hash, trace, check: check || calm, calm, broken };
+  return file === undefined
+    ? 'a file is missing'
+    : { file, hash, trace, check: check || calm, calm, broken };
 }
 
 function readScenario(file: string): string | undefined {
@@ -89,15 +92,22 @@ function main(args: readonly string[]): number {
     return 1;
   }
   if (isLesson(text)) {
-    if (read.check || read.hash || read.trace !== undefined) console.error('Warning: --check, --hash and --trace do not apply to lessons.');
+    if (read.check || read.hash || read.trace !== undefined)
+      console.error('Warning: --check, --hash and --trace do not apply to lessons.');
     return reportLesson(read.file, text, read.broken);
   }
   const descriptor = read.trace === undefined ? undefined : openSync(read.trace, 'w');
-  const sink = descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } };
+  const sink =
+    descriptor === undefined
+      ? {}
+      : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } };
   const end = play(read, text, sink);
   if (descriptor !== undefined) closeSync(descriptor);
   const { failure } = end;
-  if (failure !== undefined) console.error(`${read.file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`);
+  if (failure !== undefined)
+    console.error(
+      `${read.file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`,
+    );
   for (const violation of end.violations) console.log(violationText(violation));
   if (read.check) console.log(`${end.violations.length} violations`);
   if (read.hash) console.log(`trace sha256 ${end.hash}`);
@@ -110,25 +120,37 @@ interface PlayedScenario {
   readonly violations: readonly Violation[];
 }
 
-function play({ check, calm, broken }: Arguments, text: string, sink: { readonly trace?: TraceSink }): PlayedScenario {
+function play(
+  { check, calm, broken }: Arguments,
+  text: string,
+  sink: { readonly trace?: TraceSink },
+): PlayedScenario {
   const print = (said: string): void => void process.stdout.write(said);
   const output: OutputSink = (_process, _stderr, data) => void process.stdout.write(data);
-  const load = (file: string, script: string): LoadedScenario => loadScenario(file, script, PROGRAMS);
+  const load = (file: string, script: string): LoadedScenario =>
+    loadScenario(file, script, PROGRAMS);
   const setup = { text, broken, print, output, load, possible: possibleState, ...sink };
   if (check) {
-    const { violations, failure, traceHash } = playChecked({ ...setup, disruption: calm, atEnd: 'if-level' }, createEtcdHost());
+    const { violations, failure, traceHash } = playChecked(
+      { ...setup, disruption: calm, atEnd: 'if-level' },
+      createEtcdHost(),
+    );
     return { violations, failure, hash: traceHash };
   }
   const seen = new SeenViolations();
   const looking = { listener: seen.listener, violations: seen.names };
-  const { failure, sim } = playScenarioSync({ ...setup, ...looking, programs: PROGRAMS }, createEtcdHost(), {
-    begun: (begun) => seen.begun(begun),
-    over: ({ work }, played) =>
-      seen.played(
-        played,
-        work.map(({ actor }) => actor),
-      ),
-  });
+  const { failure, sim } = playScenarioSync(
+    { ...setup, ...looking, programs: PROGRAMS },
+    createEtcdHost(),
+    {
+      begun: (begun) => seen.begun(begun),
+      over: ({ work }, played) =>
+        seen.played(
+          played,
+          work.map(({ actor }) => actor),
+        ),
+    },
+  );
   return { violations: [], failure, hash: sim.traceHash().hash };
 }
 

@@ -16,13 +16,21 @@ const FILES = nonEmpty(
 function play(text: string) {
   let printed = '';
   const end = playScenarioSync(
-    { text, programs: PROGRAMS, print: (said) => (printed += said), output: (_process, _stderr, data) => (printed += fromUtf8(data)) },
+    {
+      text,
+      programs: PROGRAMS,
+      print: (said) => (printed += said),
+      output: (_process, _stderr, data) => (printed += fromUtf8(data)),
+    },
     createEtcdHost(),
   );
   const { failure } = end;
   return {
     printed,
-    failure: failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}\n${printed}`,
+    failure:
+      failure === undefined
+        ? undefined
+        : `${failure.line}: ${failure.text}: ${failure.message}\n${printed}`,
     hash: end.sim.traceHash().hash,
   };
 }

@@ -43,7 +43,8 @@ export const substituted = (text: string, captures: Captures): string =>
   text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => captures.get(name) ?? UNKNOWN);
 
 /** Ids as errors write them, in hex. */
-const hexOf = (value: string): string | undefined => (/^\d{6,20}$/.test(value) ? BigInt(value).toString(16) : undefined);
+const hexOf = (value: string): string | undefined =>
+  /^\d{6,20}$/.test(value) ? BigInt(value).toString(16) : undefined;
 
 function canonicalBody(body: string, captures: Captures): string {
   let text = body;
@@ -94,7 +95,9 @@ function withTimesOf(expected: string, actual: string): string {
   return actual.replace(TTL, (whole, text: string) => {
     const wanted = times[at++];
     const missing = wanted === undefined ? undefined : wanted - BigInt(text);
-    return missing !== undefined && missing >= -TTL_SLACK && missing <= TTL_SLACK ? `"TTL":"${wanted}"` : whole;
+    return missing !== undefined && missing >= -TTL_SLACK && missing <= TTL_SLACK
+      ? `"TTL":"${wanted}"`
+      : whole;
   });
 }
 
@@ -104,7 +107,10 @@ function withTimesOf(expected: string, actual: string): string {
 function withAppliedOf(expected: string, actual: string): string {
   const wanted = /"raftIndex":"(\d+)".*"raftAppliedIndex":"(\d+)"/.exec(expected);
   return wanted !== null && BigInt(wanted[1] ?? '0') === BigInt(wanted[2] ?? '0') + 1n
-    ? actual.replace(`"raftAppliedIndex":"${wanted[1] ?? ''}"`, `"raftAppliedIndex":"${wanted[2] ?? ''}"`)
+    ? actual.replace(
+        `"raftAppliedIndex":"${wanted[1] ?? ''}"`,
+        `"raftAppliedIndex":"${wanted[2] ?? ''}"`,
+      )
     : actual;
 }
 
@@ -127,7 +133,9 @@ export function loosened(answer: Answer): Answer {
 
 function loosenedLine(line: string): string {
   if (!line.startsWith('{')) return line;
-  const timeless = line.replace(/"expiration":"[^"]*"/g, '"expiration":"…"').replace(/"ttl":\d{2,}/g, '"ttl":"…"');
+  const timeless = line
+    .replace(/"expiration":"[^"]*"/g, '"expiration":"…"')
+    .replace(/"ttl":\d{2,}/g, '"ttl":"…"');
   if (!timeless.includes('"nodes":[')) return timeless;
   const end = timeless.endsWith('\n') ? '\n' : '';
   return `${JSON.stringify(JSON.parse(timeless), (_, item: unknown) => (isListing(item) ? sortedNodes(item) : item))}${end}`;
@@ -148,7 +156,9 @@ const LEFT_OUT = /^(?:date|connection|keep-alive):/i;
 const LENGTH = /^(?:content-length|transfer-encoding):/i;
 
 function headersOf({ headers }: Answer, withLength: boolean): string {
-  return headers.filter((line) => !LEFT_OUT.test(line) && (withLength || !LENGTH.test(line))).join('\n');
+  return headers
+    .filter((line) => !LEFT_OUT.test(line) && (withLength || !LENGTH.test(line)))
+    .join('\n');
 }
 
 /**
@@ -165,10 +175,16 @@ export function answersDiffer(
   if (a.outcome === 'broken') return undefined;
   const lines: string[] = [];
   const add = (what: string, wanted: string, got: string): void => {
-    if (wanted !== got) lines.push(`  ${what}: real  ${shorten(wanted)}`, `  ${' '.repeat(what.length)}  here  ${shorten(got)}`);
+    if (wanted !== got)
+      lines.push(
+        `  ${what}: real  ${shorten(wanted)}`,
+        `  ${' '.repeat(what.length)}  here  ${shorten(got)}`,
+      );
   };
   const wanted = headOnly ? '' : canonicalBody(a.body, expected.captures);
-  const got = headOnly ? '' : withAppliedOf(wanted, withTimesOf(wanted, canonicalBody(b.body, actual.captures)));
+  const got = headOnly
+    ? ''
+    : withAppliedOf(wanted, withTimesOf(wanted, canonicalBody(b.body, actual.captures)));
   add('outcome', a.outcome, b.outcome);
   add('status', `${a.status}`, `${b.status}`);
   // The length of a body with ids or times in it is no fact of its own.

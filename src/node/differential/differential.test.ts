@@ -15,7 +15,8 @@ import { SimulatedTarget } from '#node/differential/simulated.ts';
 import type { Target } from '#node/differential/target.ts';
 
 const BASE = 'http://127.0.0.1:2379';
-const simulated = (): Promise<Target> => Promise.resolve(new SimulatedTarget({ version: '3.4.23', gateway: '1' }, []));
+const simulated = (): Promise<Target> =>
+  Promise.resolve(new SimulatedTarget({ version: '3.4.23', gateway: '1' }, []));
 
 type Spoil = (path: string, body: string, answer: string) => string;
 
@@ -50,7 +51,8 @@ async function fakeEtcd(spoil: Spoil): Promise<Target> {
         response.sendDate = false;
         const text = spoil(path, body, answer.body);
         for (const line of answer.headers.filter(
-          (header) => !/^(date|content-length|transfer-encoding|trailer|grpc-trailer)/i.test(header),
+          (header) =>
+            !/^(date|content-length|transfer-encoding|trailer|grpc-trailer)/i.test(header),
         )) {
           const cut = line.indexOf(': ');
           response.setHeader(line.slice(0, cut), line.slice(cut + 2));
@@ -94,7 +96,9 @@ describe('a sequence against a server over HTTP', () => {
 
   it('stops at the one answer that is wrong, and shrinks to what it needs', async () => {
     // A limit of 2 loses the second key.
-    const play = playAgainst((_path, body, answer) => (body.includes('"limit":2') ? answer.replace(/,\{"key":"Yg==".*?\}/, '') : answer));
+    const play = playAgainst((_path, body, answer) =>
+      body.includes('"limit":2') ? answer.replace(/,\{"key":"Yg==".*?\}/, '') : answer,
+    );
     const { difference } = await play(SEQUENCE);
     expect(difference?.at).toBe(3);
     const least = difference === undefined ? undefined : await shrink(SEQUENCE, difference, play);
@@ -108,8 +112,17 @@ describe('a sequence against a server over HTTP', () => {
 });
 
 describe('what rightly differs', () => {
-  const answer = (body: string, more: Partial<Answer> = {}): Answer => ({ outcome: 'ended', status: 200, headers: [], body, ...more });
-  const of = (captured: Readonly<Record<string, string>>, one: Answer): { readonly answer: Answer; readonly captures: Captures } => {
+  const answer = (body: string, more: Partial<Answer> = {}): Answer => ({
+    outcome: 'ended',
+    status: 200,
+    headers: [],
+    body,
+    ...more,
+  });
+  const of = (
+    captured: Readonly<Record<string, string>>,
+    one: Answer,
+  ): { readonly answer: Answer; readonly captures: Captures } => {
     const captures = new Captures();
     for (const [name, value] of Object.entries(captured)) captures.add(name, value);
     return { answer: one, captures };
@@ -126,8 +139,11 @@ describe('what rightly differs', () => {
     );
     expect(answersDiffer(real, here)).toBeUndefined();
     const member = (id: string): string => `{"ID":"${id}","peerURLs":["http://a:1"]}`;
-    const members = (...ids: readonly string[]): string => `{"members":[${ids.map(member).join(',')}]}`;
-    expect(answersDiffer(of({}, answer(members('1', '2'))), of({}, answer(members('2', '1'))))).toBeUndefined();
+    const members = (...ids: readonly string[]): string =>
+      `{"members":[${ids.map(member).join(',')}]}`;
+    expect(
+      answersDiffer(of({}, answer(members('1', '2'))), of({}, answer(members('2', '1')))),
+    ).toBeUndefined();
   });
 
   it.each([
@@ -135,8 +151,16 @@ describe('what rightly differs', () => {
     ['a time too far off', answer('{"TTL":"100000"}'), answer('{"TTL":"99900"}')],
     ['a status', answer('{}'), answer('{}', { status: 400 })],
     ['an answer that does not end', answer('{}', { outcome: 'open' }), answer('{}')],
-    ['the order of headers', answer('{}', { headers: ['A: 1', 'B: 2'] }), answer('{}', { headers: ['B: 2', 'A: 1'] })],
-    ['a length', answer('{}', { headers: ['Content-Length: 2'] }), answer('{}', { headers: ['Content-Length: 3'] })],
+    [
+      'the order of headers',
+      answer('{}', { headers: ['A: 1', 'B: 2'] }),
+      answer('{}', { headers: ['B: 2', 'A: 1'] }),
+    ],
+    [
+      'a length',
+      answer('{}', { headers: ['Content-Length: 2'] }),
+      answer('{}', { headers: ['Content-Length: 3'] }),
+    ],
   ])('nothing else: %s', (_, real, here) => {
     expect(answersDiffer(of({}, real), of({}, here))).toBeDefined();
   });

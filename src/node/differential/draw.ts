@@ -48,7 +48,9 @@ export class Draw {
   }
 
   /** Some of these fields, each with its own probability. */
-  fields(...some: readonly (readonly [probability: number, name: string, make: () => unknown])[]): Fields {
+  fields(
+    ...some: readonly (readonly [probability: number, name: string, make: () => unknown])[]
+  ): Fields {
     const out: Fields = {};
     for (const [probability, name, make] of some) if (this.chance(probability)) out[name] = make();
     return out;

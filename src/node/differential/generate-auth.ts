@@ -2,8 +2,19 @@
 
 import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
 import { maintenanceOperation } from '#node/differential/generate-cluster.ts';
-import { deleteRequest, key, putRequest, rangeRequest, txnRequest } from '#node/differential/generate-kv.ts';
-import { anyLease, LOOK_MILLIS, ownLease, watchBody } from '#node/differential/generate-services.ts';
+import {
+  deleteRequest,
+  key,
+  putRequest,
+  rangeRequest,
+  txnRequest,
+} from '#node/differential/generate-kv.ts';
+import {
+  anyLease,
+  LOOK_MILLIS,
+  ownLease,
+  watchBody,
+} from '#node/differential/generate-services.ts';
 import { post, type Operation, type RequestOperation } from '#node/differential/operation.ts';
 
 const USERS = ['root', 'alice', 'bob', ''] as const;
@@ -79,7 +90,10 @@ export function authOperation(d: Draw): Operation {
       () =>
         post('/v3/auth/user/add', {
           name: user(d),
-          ...d.fields([0.9, 'password', () => password(d)], [0.15, 'options', () => ({ no_password: true })]),
+          ...d.fields(
+            [0.9, 'password', () => password(d)],
+            [0.15, 'options', () => ({ no_password: true })],
+          ),
         }),
     ],
     [2, () => post('/v3/auth/user/get', { name: user(d) })],
@@ -95,7 +109,11 @@ export function authOperation(d: Draw): Operation {
     [3, () => post('/v3/auth/role/grant', { name: role(d), perm: permission(d) })],
     [
       1,
-      () => post('/v3/auth/role/revoke', { role: role(d), ...d.of<Fields>({ key: key(d) }, { key: b64('foo'), range_end: b64('fop') }) }),
+      () =>
+        post('/v3/auth/role/revoke', {
+          role: role(d),
+          ...d.of<Fields>({ key: key(d) }, { key: b64('foo'), range_end: b64('fop') }),
+        }),
     ],
     [0.5, () => post('/v3/auth/enable', {})],
     [0.15, () => post('/v3/auth/disable', {})],

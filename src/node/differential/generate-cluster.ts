@@ -24,14 +24,44 @@ export function maintenanceOperation(d: Draw): RequestOperation {
     ],
     [
       0.3,
-      () => post('/v3/maintenance/alarm', { action: d.of('ACTIVATE', 'DEACTIVATE'), alarm: d.of<unknown>('CORRUPT', 9), memberID: self }),
+      () =>
+        post('/v3/maintenance/alarm', {
+          action: d.of('ACTIVATE', 'DEACTIVATE'),
+          alarm: d.of<unknown>('CORRUPT', 9),
+          memberID: self,
+        }),
     ],
-    [1, () => post('/v3/maintenance/alarm', { action: 'ACTIVATE', alarm: 'NOSPACE', memberID: d.of<unknown>(self, 0, '5') })],
-    [1, () => post('/v3/maintenance/alarm', { action: 'DEACTIVATE', alarm: 'NOSPACE', memberID: self })],
+    [
+      1,
+      () =>
+        post('/v3/maintenance/alarm', {
+          action: 'ACTIVATE',
+          alarm: 'NOSPACE',
+          memberID: d.of<unknown>(self, 0, '5'),
+        }),
+    ],
+    [
+      1,
+      () =>
+        post('/v3/maintenance/alarm', { action: 'DEACTIVATE', alarm: 'NOSPACE', memberID: self }),
+    ],
     [1, () => post('/v3/maintenance/defragment', {})],
-    [0.3, () => post('/v3/maintenance/hashkv', d.fields([0.5, 'revision', () => d.of<unknown>(0, 1, 2, 5, 100, -1)]))],
+    [
+      0.3,
+      () =>
+        post(
+          '/v3/maintenance/hashkv',
+          d.fields([0.5, 'revision', () => d.of<unknown>(0, 1, 2, 5, 100, -1)]),
+        ),
+    ],
     [0.5, () => post('/v3/maintenance/snapshot', {}, { headOnly: true })],
-    [1, () => post('/v3/maintenance/transfer-leadership', { targetID: d.of<unknown>(self, 5, 0, '{{member}}') })],
+    [
+      1,
+      () =>
+        post('/v3/maintenance/transfer-leadership', {
+          targetID: d.of<unknown>(self, 5, 0, '{{member}}'),
+        }),
+    ],
     [0.3, () => post('/v3/maintenance/downgrade', { action: 'VALIDATE', version: '3.3.0' })],
   ]);
 }
@@ -51,7 +81,18 @@ export function clusterOperation(d: Draw, serial: number): Operation {
     d.weighted([
       [6, () => `http://127.0.0.1:${UNUSED_PORTS + serial}`],
       [1, () => 'http://localhost:2380'],
-      [1, () => d.of('', 'ftp://x:1', 'http://nohost', '127.0.0.1:1', 'http://127.0.0.1:1/path', 'http://a b:1')],
+      [
+        1,
+        () =>
+          d.of(
+            '',
+            'ftp://x:1',
+            'http://nohost',
+            '127.0.0.1:1',
+            'http://127.0.0.1:1/path',
+            'http://a b:1',
+          ),
+      ],
     ]);
   const urls = (): unknown =>
     d.weighted<unknown>([
@@ -75,13 +116,26 @@ export function clusterOperation(d: Draw, serial: number): Operation {
           { capture: { name: 'member', pattern: String.raw`"member":\{"ID":"(\d+)"` } },
         ),
     ],
-    [3, () => post(gateway(d, '/cluster/member/list'), d.fields([0.3, 'linearizable', () => true]))],
+    [
+      3,
+      () => post(gateway(d, '/cluster/member/list'), d.fields([0.3, 'linearizable', () => true])),
+    ],
     [1.5, () => post('/v3/cluster/member/remove', { ID: id() })],
-    [1.5, () => post('/v3/cluster/member/update', { ID: id(), peerURLs: [`http://127.0.0.1:${UNUSED_PORTS + serial}`] })],
+    [
+      1.5,
+      () =>
+        post('/v3/cluster/member/update', {
+          ID: id(),
+          peerURLs: [`http://127.0.0.1:${UNUSED_PORTS + serial}`],
+        }),
+    ],
     [1.5, () => post('/v3/cluster/member/promote', { ID: id() })],
     [3, () => maintenanceOperation(d)],
     [2, () => post('/v3/kv/put', putRequest(d))],
     [1, () => post('/v3/lease/grant', { ID: ownLease(d), TTL: 100_000 })],
-    [0.5, () => ({ type: 'request', method: 'GET', path: '/health', headers: [], body: undefined })],
+    [
+      0.5,
+      () => ({ type: 'request', method: 'GET', path: '/health', headers: [], body: undefined }),
+    ],
   ]);
 }

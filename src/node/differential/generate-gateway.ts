@@ -8,7 +8,22 @@ import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
 const KEYS: readonly Buffer[] = [
-  ...['a', 'ab', 'abc', 'b', 'ba', 'c', 'd', 'z', 'foo', 'foo/1', 'foo/2', 'foo/20', 'foo/3', 'é'].map((text) => Buffer.from(text)),
+  ...[
+    'a',
+    'ab',
+    'abc',
+    'b',
+    'ba',
+    'c',
+    'd',
+    'z',
+    'foo',
+    'foo/1',
+    'foo/2',
+    'foo/20',
+    'foo/3',
+    'é',
+  ].map((text) => Buffer.from(text)),
   Buffer.from([1]),
   Buffer.from([0xc3, 0xbf]),
 ];
@@ -26,7 +41,8 @@ const key = (d: Draw): Buffer => KEYS[d.below(KEYS.length)] ?? Buffer.from('a');
 const name = (d: Draw): string => key(d).toString('base64');
 /** About the revisions of a sequence at this step. */
 const revision = (d: Draw, step: number): number => d.below(Math.max(2, Math.ceil(step * 0.6))) + 1;
-const lease = (d: Draw): number => (d.chance(0.25) ? NOBODY : d.chance(0.3) ? 0 : 100 + d.below(11));
+const lease = (d: Draw): number =>
+  d.chance(0.25) ? NOBODY : d.chance(0.3) ? 0 : 100 + d.below(11);
 
 function interval(d: Draw): Fields {
   const from = key(d);
@@ -76,7 +92,10 @@ const put = (d: Draw): Fields => ({
   ),
 });
 
-const deletion = (d: Draw): Fields => ({ ...interval(d), ...d.fields([0.4, 'prev_kv', () => true]) });
+const deletion = (d: Draw): Fields => ({
+  ...interval(d),
+  ...d.fields([0.4, 'prev_kv', () => true]),
+});
 
 function comparison(d: Draw, step: number): Fields {
   const target = d.of('VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE');
@@ -88,7 +107,12 @@ function comparison(d: Draw, step: number): Fields {
     LEASE: () => ({ lease: d.of(0, 100, 101, 105) }),
   };
   const where = d.chance(0.2) ? interval(d) : { key: name(d) };
-  return { ...where, target, result: d.of('EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'), ...amounts[target]() };
+  return {
+    ...where,
+    target,
+    result: d.of('EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'),
+    ...amounts[target](),
+  };
 }
 
 function step(d: Draw, at: number, depth: number): Fields {
@@ -115,8 +139,22 @@ export function gatewayOperation(d: Draw, at: number): Operation {
     [18, () => post('/v3/kv/txn', txn(d, at))],
     [10, () => post('/v3/kv/deleterange', deletion(d))],
     [5, () => post('/v3/lease/grant', { ID: 100 + d.below(11), TTL: 100_000 })],
-    [3.8, () => post('/v3/kv/compaction', { revision: revision(d, at), ...d.fields([0.5, 'physical', () => true]) })],
-    [2.7, () => post('/v3/lease/timetolive', { ID: d.chance(0.3) ? NOBODY : 100 + d.below(11), keys: true })],
+    [
+      3.8,
+      () =>
+        post('/v3/kv/compaction', {
+          revision: revision(d, at),
+          ...d.fields([0.5, 'physical', () => true]),
+        }),
+    ],
+    [
+      2.7,
+      () =>
+        post('/v3/lease/timetolive', {
+          ID: d.chance(0.3) ? NOBODY : 100 + d.below(11),
+          keys: true,
+        }),
+    ],
     [2.4, () => post('/v3/lease/revoke', { ID: d.chance(0.4) ? NOBODY : 100 + d.below(11) })],
   ]);
 }

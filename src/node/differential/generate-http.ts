@@ -1,7 +1,12 @@
 /** What no client should send: malformed bodies, unknown paths and methods, odd headers. */
 
 import type { Draw } from '#node/differential/draw.ts';
-import { deleteRequest, putRequest, rangeRequest, txnRequest } from '#node/differential/generate-kv.ts';
+import {
+  deleteRequest,
+  putRequest,
+  rangeRequest,
+  txnRequest,
+} from '#node/differential/generate-kv.ts';
 import { post, type RequestOperation } from '#node/differential/operation.ts';
 
 const PATHS = [
@@ -50,7 +55,17 @@ const PATHS = [
   '/v3/watch',
   '/v3/lease/keepalive',
 ] as const;
-const METHODS = ['GET', 'POST', 'PUT', 'DELETE', 'PATCH', 'HEAD', 'OPTIONS', 'TRACE', 'PROPFIND'] as const;
+const METHODS = [
+  'GET',
+  'POST',
+  'PUT',
+  'DELETE',
+  'PATCH',
+  'HEAD',
+  'OPTIONS',
+  'TRACE',
+  'PROPFIND',
+] as const;
 
 const ODD_VALUES = [
   'null',
@@ -223,7 +238,13 @@ function spoilt(d: Draw, body: string): string {
   const at = d.below(body.length + 1);
   return d.weighted<string>([
     [2, () => body.slice(0, at)],
-    [2, () => body.slice(0, at) + d.of('"', '{', '}', '[', ']', ',', ':', '\\', 'x', '0', ' ', '\n', '\u0000', 'é', '%') + body.slice(at)],
+    [
+      2,
+      () =>
+        body.slice(0, at) +
+        d.of('"', '{', '}', '[', ']', ',', ':', '\\', 'x', '0', ' ', '\n', '\u0000', 'é', '%') +
+        body.slice(at),
+    ],
     [1, () => body.slice(0, at) + body.slice(at + 1)],
     [3, () => replacedValue(d, body)],
     [1, () => body + d.of('x', '}', '{}', ' ', '\n\n', ',')],
@@ -241,7 +262,16 @@ function oddBody(d: Draw): string {
   return d.weighted<string>([
     [2, () => d.of(...ODD_TEXTS)],
     [4, () => oneOfUnion(d.list(1, 3, () => [d.of(...FIELD_NAMES), d.of(...ODD_VALUES)]))],
-    [4, () => spoilt(d, JSON.stringify(d.of(putRequest, rangeRequest, deleteRequest, (draw: Draw) => txnRequest(draw))(d)))],
+    [
+      4,
+      () =>
+        spoilt(
+          d,
+          JSON.stringify(
+            d.of(putRequest, rangeRequest, deleteRequest, (draw: Draw) => txnRequest(draw))(d),
+          ),
+        ),
+    ],
   ]);
 }
 
@@ -254,7 +284,11 @@ function oneOfUnion(fields: readonly (readonly [name: string, value: string])[])
   const kept = fields.filter((field) => !WATCH_UNION.has(field[0]) || field === first);
   return `{${kept.map(([name, value]) => `"${name}":${value}`).join(',')}}`;
 }
-const WATCH_UNION: ReadonlySet<string> = new Set(['create_request', 'cancel_request', 'progress_request']);
+const WATCH_UNION: ReadonlySet<string> = new Set([
+  'create_request',
+  'cancel_request',
+  'progress_request',
+]);
 
 /** The order of bodies and paths is drawn apart, so that most bodies meet a message that they do not fit. */
 export function httpOperation(d: Draw): RequestOperation {
@@ -297,7 +331,14 @@ export function httpOperation(d: Draw): RequestOperation {
           ],
         }),
     ],
-    [0.05, () => post('/v3/kv/put', { key: 'YQ==', value: Buffer.alloc(1_400_000 + d.below(400_000), 1).toString('base64') })],
+    [
+      0.05,
+      () =>
+        post('/v3/kv/put', {
+          key: 'YQ==',
+          value: Buffer.alloc(1_400_000 + d.below(400_000), 1).toString('base64'),
+        }),
+    ],
     [0.5, () => post('/v3/kv/put', putRequest(d))],
   ]);
 }

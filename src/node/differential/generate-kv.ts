@@ -83,7 +83,10 @@ export function putRequest(d: Draw): Fields {
   };
 }
 
-export const deleteRequest = (d: Draw): Fields => ({ ...rangeFields(d), ...d.fields([0.5, 'prev_kv', () => true]) });
+export const deleteRequest = (d: Draw): Fields => ({
+  ...rangeFields(d),
+  ...d.fields([0.5, 'prev_kv', () => true]),
+});
 
 function compare(d: Draw): Fields {
   const target = d.of('VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE');
@@ -102,14 +105,18 @@ function compare(d: Draw): Fields {
   };
   return {
     ...rangeFieldsOfCompare(d),
-    ...d.fields([0.95, 'target', () => target], [0.9, 'result', () => d.of<unknown>('EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL', 3, 9)]),
+    ...d.fields(
+      [0.95, 'target', () => target],
+      [0.9, 'result', () => d.of<unknown>('EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL', 3, 9)],
+    ),
     // Without its value a comparison is with zero; real etcd compares a value that belongs to another target as zero
     // too.
     ...(d.chance(0.95) ? union[target] : {}),
   };
 }
 
-const rangeFieldsOfCompare = (d: Draw): Fields => (d.chance(0.2) ? rangeFields(d) : { key: key(d) });
+const rangeFieldsOfCompare = (d: Draw): Fields =>
+  d.chance(0.2) ? rangeFields(d) : { key: key(d) };
 
 function requestOp(d: Draw, depth: number): Fields {
   return d.weighted<Fields>([
@@ -143,7 +150,13 @@ export function kvOperation(d: Draw): Operation {
     [10, () => post(gateway(d, '/kv/put'), putRequest(d))],
     [4, () => post(gateway(d, '/kv/deleterange'), deleteRequest(d))],
     [8, () => post(gateway(d, '/kv/txn'), txnRequest(d))],
-    [0.2, () => post('/v3/kv/txn', { success: d.list(120, 140, () => ({ request_range: { key: key(d), limit: 1 } })) })],
+    [
+      0.2,
+      () =>
+        post('/v3/kv/txn', {
+          success: d.list(120, 140, () => ({ request_range: { key: key(d), limit: 1 } })),
+        }),
+    ],
     [1.5, () => post(gateway(d, '/kv/compaction'), { revision: revision(d), physical: true })],
     [0.5, () => post('/v3/kv/compaction', { revision: revision(d) })],
     [1, () => post('/v3/maintenance/hash', d.fields([0.6, 'revision', () => revision(d)]))],

@@ -1,7 +1,14 @@
 /** Requests to the services for leases, watches, locks and elections. */
 
 import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
-import { deleteRequest, gateway, key, putRequest, rangeRequest, txnRequest } from '#node/differential/generate-kv.ts';
+import {
+  deleteRequest,
+  gateway,
+  key,
+  putRequest,
+  rangeRequest,
+  txnRequest,
+} from '#node/differential/generate-kv.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
 export const LOOK_MILLIS = 400;
@@ -20,9 +27,20 @@ export function leaseOperation(d: Draw): Operation {
     [
       5,
       () =>
-        post(gateway(d, '/lease/grant'), { ID: ownLease(d), TTL: d.of<unknown>(100_000, '200000', 9_000_000_000, '9000000001', 50_000) }),
+        post(gateway(d, '/lease/grant'), {
+          ID: ownLease(d),
+          TTL: d.of<unknown>(100_000, '200000', 9_000_000_000, '9000000001', 50_000),
+        }),
     ],
-    [0.7, () => post('/v3/lease/grant', { TTL: 100_000 }, { capture: { name: `lease${d.below(2)}`, pattern: LEASE_ID } })],
+    [
+      0.7,
+      () =>
+        post(
+          '/v3/lease/grant',
+          { TTL: 100_000 },
+          { capture: { name: `lease${d.below(2)}`, pattern: LEASE_ID } },
+        ),
+    ],
     [
       0.5,
       () =>
@@ -36,10 +54,16 @@ export function leaseOperation(d: Draw): Operation {
     [
       3,
       () =>
-        post(gateway(d, d.of('/lease/timetolive', '/kv/lease/timetolive')), { ID: anyLease(d), ...d.fields([0.7, 'keys', () => true]) }),
+        post(gateway(d, d.of('/lease/timetolive', '/kv/lease/timetolive')), {
+          ID: anyLease(d),
+          ...d.fields([0.7, 'keys', () => true]),
+        }),
     ],
     [2, () => post(gateway(d, d.of('/lease/leases', '/kv/lease/leases')), {})],
-    [2, () => post(gateway(d, '/lease/keepalive'), { ID: anyLease(d) }, { lookMillis: LOOK_MILLIS })],
+    [
+      2,
+      () => post(gateway(d, '/lease/keepalive'), { ID: anyLease(d) }, { lookMillis: LOOK_MILLIS }),
+    ],
     [4, () => post('/v3/kv/put', { key: key(d), value: b64('l'), lease: anyLease(d) })],
     [1, () => post('/v3/kv/range', rangeRequest(d))],
     [1, () => post('/v3/kv/deleterange', deleteRequest(d))],
@@ -88,7 +112,10 @@ export function watchBody(d: Draw): string {
         [0.2, () => ({})],
       ]),
     );
-  return [JSON.stringify({ create_request: createRequest(d) }), ...(d.chance(0.3) ? d.list(1, 2, one) : [])].join('');
+  return [
+    JSON.stringify({ create_request: createRequest(d) }),
+    ...(d.chance(0.3) ? d.list(1, 2, one) : []),
+  ].join('');
 }
 
 /** A look at a watch, or a watch that stays open while other things happen. */

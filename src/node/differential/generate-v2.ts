@@ -25,7 +25,17 @@ const KEYS = [
 const ODD_KEYS = ['', '/a/', '/dir//x', '/%20', '/a%2Fb', '/a?b', '/A', '/_etcd', '/a b'] as const;
 const FORM: readonly [string, string] = ['Content-Type', 'application/x-www-form-urlencoded'];
 const ODD_BOOLS = ['', '1', 'TRUE', 'T', 'yes', 'maybe', '0'] as const;
-const ODD_NUMBERS = ['', '-1', '0', 'x', '1.5', '18446744073709551616', '99999', '+3', ' 3'] as const;
+const ODD_NUMBERS = [
+  '',
+  '-1',
+  '0',
+  'x',
+  '1.5',
+  '18446744073709551616',
+  '99999',
+  '+3',
+  ' 3',
+] as const;
 /** How long a request that waits is looked at. */
 const LOOK_MILLIS = 250;
 
@@ -48,7 +58,12 @@ function params(pairs: readonly (readonly [string, unknown])[]): string {
 }
 
 /** A request with its parameters in the query or in a form. */
-function keyed(d: Draw, method: string, pairs: readonly (readonly [string, unknown])[], style: V2Style): RequestOperation {
+function keyed(
+  d: Draw,
+  method: string,
+  pairs: readonly (readonly [string, unknown])[],
+  style: V2Style,
+): RequestOperation {
   const text = params(pairs);
   const inForm = (method === 'PUT' || method === 'POST') && d.chance(0.8);
   const query = inForm || text === '' ? '' : `?${text}`;
@@ -69,10 +84,13 @@ function some(
   d: Draw,
   ...choices: readonly (readonly [chance: number, name: string, make: () => unknown])[]
 ): (readonly [string, unknown])[] {
-  return choices.flatMap(([chance, name, make]) => (d.chance(chance) ? [[name, make()] as const] : []));
+  return choices.flatMap(([chance, name, make]) =>
+    d.chance(chance) ? [[name, make()] as const] : [],
+  );
 }
 
-const ttl = (d: Draw): string => (d.chance(0.9) ? `${100 + d.below(900)}` : d.of('', 'x', '-5', '1e3'));
+const ttl = (d: Draw): string =>
+  d.chance(0.9) ? `${100 + d.below(900)}` : d.of('', 'x', '-5', '1e3');
 
 function write(d: Draw, style: V2Style): RequestOperation {
   return keyed(
@@ -202,7 +220,12 @@ const inOrder = (d: Draw, style: V2Style): RequestOperation =>
   keyed(
     d,
     'POST',
-    some(d, [0.9, 'value', () => value(d)], [style.hasTtl ? 0.2 : 0, 'ttl', () => ttl(d)], [0.1, 'dir', () => bool(d)]),
+    some(
+      d,
+      [0.9, 'value', () => value(d)],
+      [style.hasTtl ? 0.2 : 0, 'ttl', () => ttl(d)],
+      [0.1, 'dir', () => bool(d)],
+    ),
     style,
   );
 
@@ -210,7 +233,14 @@ const inOrder = (d: Draw, style: V2Style): RequestOperation =>
 const expiry = (d: Draw, style: V2Style): readonly Operation[] => {
   const op = keyed(d, 'PUT', [['value', '1'], ['ttl', 1]], style); // prettier-ignore
   const where = op.path.replace(/\?.*/, '');
-  const look: RequestOperation = { type: 'request', method: 'GET', path: where, headers: [], body: undefined, isLoose: true };
+  const look: RequestOperation = {
+    type: 'request',
+    method: 'GET',
+    path: where,
+    headers: [],
+    body: undefined,
+    isLoose: true,
+  };
   return [op, { type: 'pass', millis: 2600 }, look];
 };
 

@@ -7,7 +7,12 @@ import { Draw } from '#node/differential/draw.ts';
 import { kvOperation } from '#node/differential/generate-kv.ts';
 import { authBeginning, authOperation } from '#node/differential/generate-auth.ts';
 import { clusterOperation } from '#node/differential/generate-cluster.ts';
-import { expiry, leaseOperation, lockOperation, watchOperations } from '#node/differential/generate-services.ts';
+import {
+  expiry,
+  leaseOperation,
+  lockOperation,
+  watchOperations,
+} from '#node/differential/generate-services.ts';
 import { httpOperation } from '#node/differential/generate-http.ts';
 import { gatewayOperation } from '#node/differential/generate-gateway.ts';
 import { v2Operations } from '#node/differential/generate-v2.ts';
@@ -62,11 +67,19 @@ export const SEQUENCE_PROFILES: readonly SequenceProfile[] = [
 ];
 
 const V2_ENDING: readonly Operation[] = [
-  { type: 'request', method: 'GET', path: '/v2/keys/?recursive=true&quorum=true', headers: [], body: undefined, isLoose: true },
+  {
+    type: 'request',
+    method: 'GET',
+    path: '/v2/keys/?recursive=true&quorum=true',
+    headers: [],
+    body: undefined,
+    isLoose: true,
+  },
 ];
 
 /** Flags of the servers that a sequence needs. */
-export const flagsOf = (profile: SequenceProfile): readonly string[] => (profile.startsWith('v2') ? ['--enable-v2'] : []);
+export const flagsOf = (profile: SequenceProfile): readonly string[] =>
+  profile.startsWith('v2') ? ['--enable-v2'] : [];
 
 /** What every sequence ends with: everything that is left. */
 const ENDING: readonly Operation[] = [
@@ -78,19 +91,29 @@ const ENDING: readonly Operation[] = [
 ];
 
 /** @param length steps at least, without the ending */
-export function generate(seed: number, profile: SequenceProfile, length: number): readonly Operation[] {
+export function generate(
+  seed: number,
+  profile: SequenceProfile,
+  length: number,
+): readonly Operation[] {
   const d = new Draw(seed, profile);
   const operations: Operation[] = [];
-  for (let serial = 0; operations.length < length; serial++) operations.push(...PARTS[profile](d, serial));
+  for (let serial = 0; operations.length < length; serial++)
+    operations.push(...PARTS[profile](d, serial));
   if (profile.startsWith('v2')) return [...operations, ...V2_ENDING];
-  return withoutUselessHashes([...operations.map(withCapture), ...ENDING], profile === 'http' || profile === 'mixed');
+  return withoutUselessHashes(
+    [...operations.map(withCapture), ...ENDING],
+    profile === 'http' || profile === 'mixed',
+  );
 }
 
 /** Where a server may choose an id that the step does not name, it is captured. */
 function withCapture(op: Operation): Operation {
   if (op.type !== 'request' || op.capture !== undefined) return op;
-  if (op.path.endsWith('/lease/grant')) return { ...op, capture: { name: 'granted', pattern: String.raw`"ID":"(7587\d{15})"` } };
-  if (op.path.endsWith('/member/add')) return { ...op, capture: { name: 'member', pattern: String.raw`"member":\{"ID":"(\d+)"` } };
+  if (op.path.endsWith('/lease/grant'))
+    return { ...op, capture: { name: 'granted', pattern: String.raw`"ID":"(7587\d{15})"` } };
+  if (op.path.endsWith('/member/add'))
+    return { ...op, capture: { name: 'member', pattern: String.raw`"member":\{"ID":"(\d+)"` } };
   return op;
 }
 
@@ -98,11 +121,16 @@ function withCapture(op: Operation): Operation {
  * The hash of the whole backend says nothing once it holds what a server chose by itself: an id, the hash of a
  * password.
  */
-function withoutUselessHashes(operations: readonly Operation[], fromStart: boolean): readonly Operation[] {
+function withoutUselessHashes(
+  operations: readonly Operation[],
+  fromStart: boolean,
+): readonly Operation[] {
   let isOwn = fromStart;
   return operations.filter((op) => {
     if (op.type !== 'request') return true;
-    isOwn ||= (op.capture !== undefined && op.capture.name !== 'granted') || /\/auth\/user\/(add|changepw)$/.test(op.path);
+    isOwn ||=
+      (op.capture !== undefined && op.capture.name !== 'granted') ||
+      /\/auth\/user\/(add|changepw)$/.test(op.path);
     return !isOwn || !op.path.endsWith('/maintenance/hash');
   });
 }

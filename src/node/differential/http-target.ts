@@ -23,14 +23,21 @@ interface Transfer {
   readonly ended: Promise<void>;
 }
 
-const pairs = (flat: readonly string[]): string[] => flat.flatMap((name, i) => (i % 2 === 0 ? [`${name}: ${flat[i + 1] ?? ''}`] : []));
+const pairs = (flat: readonly string[]): string[] =>
+  flat.flatMap((name, i) => (i % 2 === 0 ? [`${name}: ${flat[i + 1] ?? ''}`] : []));
 
 function answerOf(transfer: Transfer): Answer {
   const { response, chunks, outcome } = transfer;
-  if (response === undefined) return { outcome: outcome === 'ended' ? 'broken' : outcome, status: 0, headers: [], body: '' };
+  if (response === undefined)
+    return { outcome: outcome === 'ended' ? 'broken' : outcome, status: 0, headers: [], body: '' };
   // Node asks to keep the connection and Go says so to nobody; a close is told.
   const headers = [...pairs(response.rawHeaders), ...pairs(response.rawTrailers)];
-  return { outcome, status: response.statusCode ?? 0, headers, body: Buffer.concat(chunks).toString('utf8') };
+  return {
+    outcome,
+    status: response.statusCode ?? 0,
+    headers,
+    body: Buffer.concat(chunks).toString('utf8'),
+  };
 }
 
 /** Mutable; owns its connections. */
@@ -45,7 +52,12 @@ export class HttpTarget implements Target {
     this.#port = port;
   }
 
-  #begin({ method, path, headers, body }: Pick<RequestOperation, 'method' | 'path' | 'headers' | 'body'>): Transfer {
+  #begin({
+    method,
+    path,
+    headers,
+    body,
+  }: Pick<RequestOperation, 'method' | 'path' | 'headers' | 'body'>): Transfer {
     const own = new Set(headers.map(([name]) => name.toLowerCase()));
     const defaults: readonly (readonly [string, string])[] = [
       // The simulated member knows itself under etcd's default port.
@@ -54,7 +66,10 @@ export class HttpTarget implements Target {
       ['Accept', '*/*'],
       ...(body === undefined
         ? []
-        : [['Content-Length', `${Buffer.byteLength(body)}`] as const, ['Content-Type', 'application/x-www-form-urlencoded'] as const]),
+        : [
+            ['Content-Length', `${Buffer.byteLength(body)}`] as const,
+            ['Content-Type', 'application/x-www-form-urlencoded'] as const,
+          ]),
     ];
     const all = [...defaults.filter(([name]) => !own.has(name.toLowerCase())), ...headers];
     const client = httpRequest({
@@ -86,7 +101,8 @@ export class HttpTarget implements Target {
 
   async ask(request: RequestOperation): Promise<Answer> {
     const answer = await this.attempt(request);
-    if (answer.outcome === 'broken' && !(await this.#isAlive())) throw new TargetGone('the server has stopped');
+    if (answer.outcome === 'broken' && !(await this.#isAlive()))
+      throw new TargetGone('the server has stopped');
     return answer;
   }
 

@@ -44,7 +44,11 @@ export interface Answer {
 }
 
 /** A request as most clients of the gateway send it. */
-export const post = (path: string, body: unknown, more: Partial<RequestOperation> = {}): RequestOperation => ({
+export const post = (
+  path: string,
+  body: unknown,
+  more: Partial<RequestOperation> = {},
+): RequestOperation => ({
   type: 'request',
   method: 'POST',
   path,
@@ -54,7 +58,10 @@ export const post = (path: string, body: unknown, more: Partial<RequestOperation
 });
 
 /** The words of curl that do this, without the output of `-i`. */
-export function curlWords(op: Pick<RequestOperation, 'method' | 'headers' | 'body'>, url: string): readonly string[] {
+export function curlWords(
+  op: Pick<RequestOperation, 'method' | 'headers' | 'body'>,
+  url: string,
+): readonly string[] {
   const usual = op.body === undefined ? 'GET' : 'POST';
   return [
     ...(op.method === 'HEAD' ? ['-I'] : op.method === usual ? [] : ['-X', op.method]),
@@ -67,10 +74,15 @@ export function curlWords(op: Pick<RequestOperation, 'method' | 'headers' | 'bod
 /** The step as a person would type it. @param base `http://127.0.0.1:2379` */
 export function operationText(op: Operation, base: string): string {
   const line = (words: readonly string[]): string =>
-    ['curl', ...words].map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : inSingleQuotes(word))).join(' ');
+    ['curl', ...words]
+      .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : inSingleQuotes(word)))
+      .join(' ');
   switch (op.type) {
     case 'request': {
-      const capture = op.capture === undefined ? '' : `   # {{${op.capture.name}}} is ${op.capture.pattern} of the answer`;
+      const capture =
+        op.capture === undefined
+          ? ''
+          : `   # {{${op.capture.name}}} is ${op.capture.pattern} of the answer`;
       return line(['-i', ...curlWords(op, `${base}${op.path}`)]) + capture;
     }
     case 'open':

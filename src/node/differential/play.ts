@@ -43,7 +43,10 @@ async function perform(op: Operation, { target, captures }: Side): Promise<Answe
   switch (op.type) {
     case 'request': {
       const answer = await target.ask(filledIn(op, captures));
-      const found = op.capture === undefined ? undefined : new RegExp(op.capture.pattern).exec(answer.body)?.[1];
+      const found =
+        op.capture === undefined
+          ? undefined
+          : new RegExp(op.capture.pattern).exec(answer.body)?.[1];
       if (op.capture !== undefined && found !== undefined) captures.add(op.capture.name, found);
       return answer;
     }
@@ -66,14 +69,29 @@ const HEALTH_ASKS_MAX = 200;
  * With several alarms `/health` names the first of a Go map, so real etcd is asked until it gives ours. Such a probe
  * changes nothing.
  */
-export async function withAlarmOf(actual: Answer, first: Answer, askAgain: () => Promise<Answer>): Promise<Answer> {
+export async function withAlarmOf(
+  actual: Answer,
+  first: Answer,
+  askAgain: () => Promise<Answer>,
+): Promise<Answer> {
   let answer = first;
-  for (let n = 0; n < HEALTH_ASKS_MAX && answer.body !== actual.body && ALARMED.test(answer.body) && ALARMED.test(actual.body); n++)
+  for (
+    let n = 0;
+    n < HEALTH_ASKS_MAX &&
+    answer.body !== actual.body &&
+    ALARMED.test(answer.body) &&
+    ALARMED.test(actual.body);
+    n++
+  )
     answer = await askAgain();
   return answer;
 }
 
-async function playOn(operations: readonly Operation[], real: Side, simulated: Side): Promise<Played> {
+async function playOn(
+  operations: readonly Operation[],
+  real: Side,
+  simulated: Side,
+): Promise<Played> {
   for (const [at, op] of operations.entries()) {
     let expected: Answer | undefined;
     try {
@@ -83,16 +101,29 @@ async function playOn(operations: readonly Operation[], real: Side, simulated: S
       throw error;
     }
     // Real etcd never answers a change of the membership that its core ignored; nothing can be said of what follows.
-    if (expected?.outcome === 'open' && expected.status === 0 && op.type === 'request' && op.lookMillis === undefined)
+    if (
+      expected?.outcome === 'open' &&
+      expected.status === 0 &&
+      op.type === 'request' &&
+      op.lookMillis === undefined
+    )
       return { difference: undefined, steps: at, stopped: true };
     const actual = await perform(op, simulated);
     if (expected === undefined || actual === undefined) continue;
-    if (op.type === 'request') expected = await withAlarmOf(actual, expected, () => real.target.ask(filledIn(op, real.captures)));
+    if (op.type === 'request')
+      expected = await withAlarmOf(actual, expected, () =>
+        real.target.ask(filledIn(op, real.captures)),
+      );
     const headOnly = op.type === 'request' && op.headOnly === true;
     const isLoose = op.type === 'request' && op.isLoose === true;
     const [wanted, got] = isLoose ? [loosened(expected), loosened(actual)] : [expected, actual];
-    const text = answersDiffer({ answer: wanted, captures: real.captures }, { answer: got, captures: simulated.captures }, headOnly);
-    if (text !== undefined) return { difference: { at, text, kind: kindOf(op, text) }, steps: at + 1, stopped: false };
+    const text = answersDiffer(
+      { answer: wanted, captures: real.captures },
+      { answer: got, captures: simulated.captures },
+      headOnly,
+    );
+    if (text !== undefined)
+      return { difference: { at, text, kind: kindOf(op, text) }, steps: at + 1, stopped: false };
   }
   return { difference: undefined, steps: operations.length, stopped: false };
 }
@@ -103,12 +134,20 @@ const kindOf = (op: Operation, text: string): string =>
     .join(' ');
 
 /** Plays a sequence from fresh on both. */
-export async function playSequence(operations: readonly Operation[], real: MakeTarget, simulated: MakeTarget): Promise<Played> {
+export async function playSequence(
+  operations: readonly Operation[],
+  real: MakeTarget,
+  simulated: MakeTarget,
+): Promise<Played> {
   const first = await real(operations);
   try {
     const second = await simulated(operations);
     try {
-      return await playOn(operations, { target: first, captures: new Captures() }, { target: second, captures: new Captures() });
+      return await playOn(
+        operations,
+        { target: first, captures: new Captures() },
+        { target: second, captures: new Captures() },
+      );
     } finally {
       await second.dispose();
     }
@@ -144,7 +183,11 @@ export async function shrink(
     best = { operations: candidate.slice(0, found.at + 1), difference: found };
     return true;
   };
-  for (let size = Math.ceil(best.operations.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+  for (
+    let size = Math.ceil(best.operations.length / 2);
+    size >= 1;
+    size = size === 1 ? 0 : Math.ceil(size / 2)
+  ) {
     for (let end = best.operations.length - 1; end > 0; end -= size) {
       const start = Math.max(0, end - size);
       await attempt([...best.operations.slice(0, start), ...best.operations.slice(end)]);
@@ -196,7 +239,10 @@ function smallerBodies(body: string): readonly string[] {
 function without(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
-    return items.flatMap((item, i) => [items.toSpliced(i, 1), ...without(item).map((inner) => items.with(i, inner))]);
+    return items.flatMap((item, i) => [
+      items.toSpliced(i, 1),
+      ...without(item).map((inner) => items.with(i, inner)),
+    ]);
   }
   if (typeof value !== 'object' || value === null) return [];
   const entries: readonly (readonly [string, unknown])[] = Object.entries(value);

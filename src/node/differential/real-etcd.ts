@@ -19,7 +19,10 @@ const BEGIN_MILLIS = 20;
 
 /** The version of an etcd, such as `3.4.23`; undefined where there is none. @param program a path, or a name in PATH */
 export function versionOfEtcd(program: string): string | undefined {
-  const { stdout, error } = spawnSync(program, ['--version'], { encoding: 'utf8', env: { PATH: process.env['PATH'] ?? '' } });
+  const { stdout, error } = spawnSync(program, ['--version'], {
+    encoding: 'utf8',
+    env: { PATH: process.env['PATH'] ?? '' },
+  });
   if (error !== undefined) return undefined;
   return /^etcd Version: (\S+)$/m.exec(stdout)?.[1];
 }
@@ -47,7 +50,13 @@ export interface RealEtcdOptions {
   readonly port: number;
 }
 
-const get = (path: string): RequestOperation => ({ type: 'request', method: 'GET', path, headers: [], body: undefined });
+const get = (path: string): RequestOperation => ({
+  type: 'request',
+  method: 'GET',
+  path,
+  headers: [],
+  body: undefined,
+});
 
 /** A server process and its directory. */
 class RealEtcd extends HttpTarget {
@@ -63,7 +72,9 @@ class RealEtcd extends HttpTarget {
     super('127.0.0.1', port);
     this.#child = child;
     this.#directory = directory;
-    this.#ended = new Promise<void>((done) => child.once('exit', () => done()).once('error', () => done()));
+    this.#ended = new Promise<void>((done) =>
+      child.once('exit', () => done()).once('error', () => done()),
+    );
     process.once('exit', this.#cleanUp);
   }
 
@@ -78,7 +89,11 @@ class RealEtcd extends HttpTarget {
       }
       await this.pass(POLL_MILLIS);
     }
-    throw new Error(this.#child.exitCode === null ? 'etcd is not ready' : `etcd ended with ${this.#child.exitCode}`);
+    throw new Error(
+      this.#child.exitCode === null
+        ? 'etcd is not ready'
+        : `etcd ended with ${this.#child.exitCode}`,
+    );
   }
 
   /** The version of its JSON gateway: only 1 says `error` beside the message. Builds of one release differ in it. */
@@ -89,7 +104,11 @@ class RealEtcd extends HttpTarget {
 
   /** Whether nobody stood for election but once. Asking takes no entry of the log. */
   async isInFirstTerm(): Promise<boolean> {
-    const { body } = await this.attempt({ ...get('/v3/maintenance/status'), method: 'POST', body: '{}' });
+    const { body } = await this.attempt({
+      ...get('/v3/maintenance/status'),
+      method: 'POST',
+      body: '{}',
+    });
     return body.includes('"raft_term":"2"');
   }
 

@@ -1,6 +1,11 @@
 /** The simulated cluster as a target: each request is a curl in a client of the world, virtual time jumps. */
 
-import { Lab, labOptions, type ProcessOutput, type RecordedCluster } from '#node/conformance/etcd/lab.ts';
+import {
+  Lab,
+  labOptions,
+  type ProcessOutput,
+  type RecordedCluster,
+} from '#node/conformance/etcd/lab.ts';
 import { curlWords, type Answer, type RequestOperation } from '#node/differential/operation.ts';
 import type { Target } from '#node/differential/target.ts';
 
@@ -11,12 +16,14 @@ const TRAILER = 'Grpc-Trailer-Content-Type: application/grpc\r\n';
 
 /** Takes `curl -i`'s output apart. */
 function answerOf({ stdout, code }: ProcessOutput): Answer {
-  const outcome = code === '0' ? 'ended' : code === '28' || code.startsWith('signal') ? 'open' : 'broken';
+  const outcome =
+    code === '0' ? 'ended' : code === '28' || code.startsWith('signal') ? 'open' : 'broken';
   const cut = stdout.indexOf('\r\n\r\n');
   if (cut < 0) return { outcome, status: 0, headers: [], body: '' };
   const [first = '', ...headers] = stdout.slice(0, cut).split('\r\n');
   const body = stdout.slice(cut + 4);
-  const hasTrailer = headers.includes('Trailer: Grpc-Trailer-Content-Type') && body.endsWith(TRAILER);
+  const hasTrailer =
+    headers.includes('Trailer: Grpc-Trailer-Content-Type') && body.endsWith(TRAILER);
   return {
     outcome,
     status: Number(first.split(' ')[1] ?? 0),
@@ -43,7 +50,14 @@ export class SimulatedTarget implements Target {
 
   ask(request: RequestOperation): Promise<Answer> {
     const limit = request.lookMillis === undefined ? [] : ['-m', `${request.lookMillis / 1000}`];
-    const words = ['curl', '-s', '-i', '-N', ...limit, ...curlWords(request, `${BASE}${request.path}`)];
+    const words = [
+      'curl',
+      '-s',
+      '-i',
+      '-N',
+      ...limit,
+      ...curlWords(request, `${BASE}${request.path}`),
+    ];
     const answer = answerOf(this.#lab.run(words));
     if (answer.outcome === 'open') this.#lab.pass(SETTLE_MICROS);
     return Promise.resolve(answer);
@@ -52,7 +66,13 @@ export class SimulatedTarget implements Target {
   open(name: string, path: string, body: string): Promise<void> {
     this.#streams.set(
       name,
-      this.#lab.launch(['curl', '-s', '-i', '-N', ...curlWords({ method: 'POST', headers: [], body }, `${BASE}${path}`)]),
+      this.#lab.launch([
+        'curl',
+        '-s',
+        '-i',
+        '-N',
+        ...curlWords({ method: 'POST', headers: [], body }, `${BASE}${path}`),
+      ]),
     );
     this.#lab.pass(SETTLE_MICROS);
     return Promise.resolve();

@@ -4,14 +4,34 @@ import { readArguments } from '#node/server/arguments.ts';
 
 describe('the command line', () => {
   it.each([
-    [[], { type: 'site', host: '127.0.0.1', port: undefined, clientPort: undefined, open: true, write: false }],
+    [
+      [],
+      {
+        type: 'site',
+        host: '127.0.0.1',
+        port: undefined,
+        clientPort: undefined,
+        open: true,
+        write: false,
+      },
+    ],
     [
       ['--port', '8080', '--host=0.0.0.0', '--no-open', '--client-port', '1'],
       { type: 'site', host: '0.0.0.0', port: 8080, clientPort: 1, open: false, write: false },
     ],
     [['--help', '--headless'], { type: 'help' }],
     [['--version'], { type: 'version' }],
-    [['--headless'], { type: 'headless', file: undefined, cluster: {}, trace: undefined, save: undefined, command: [] }],
+    [
+      ['--headless'],
+      {
+        type: 'headless',
+        file: undefined,
+        cluster: {},
+        trace: undefined,
+        save: undefined,
+        command: [],
+      },
+    ],
     [
       ['--headless', '--seed', '7', 'a.play', '--client-port=0', '--', 'npm', 'test', '--', '--x'],
       {
@@ -38,6 +58,9 @@ describe('the command line', () => {
     [['--headless', '--'], 'a command must follow --'],
     [['--nothing'], "Unknown option '--nothing'"],
   ])('is refused with what is wrong: %j', (args, message) => {
-    expect(readArguments(args)).toMatchObject({ type: 'error', message: expect.stringContaining(message) });
+    expect(readArguments(args)).toMatchObject({
+      type: 'error',
+      message: expect.stringContaining(message),
+    });
   });
 });

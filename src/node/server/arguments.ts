@@ -84,27 +84,43 @@ const PORT_MAX = 65_535;
 
 class UsageError extends Error {}
 
-function whole(name: string, text: string | undefined, min: number, max: number): number | undefined {
+function whole(
+  name: string,
+  text: string | undefined,
+  min: number,
+  max: number,
+): number | undefined {
   if (text === undefined) return undefined;
   const value = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
-  if (!(value >= min && value <= max)) throw new UsageError(`--${name}: a whole number from ${min} to ${max}, not ${JSON.stringify(text)}`);
+  if (!(value >= min && value <= max))
+    throw new UsageError(
+      `--${name}: a whole number from ${min} to ${max}, not ${JSON.stringify(text)}`,
+    );
   return value;
 }
 
 /** Reads a flag or its ETCDCTL_ variable. As in etcdctl, an empty variable counts as unset. */
-function flagOrVariable(name: keyof AccessArguments, flags: AccessArguments, env: Environment): string | undefined {
+function flagOrVariable(
+  name: keyof AccessArguments,
+  flags: AccessArguments,
+  env: Environment,
+): string | undefined {
   const variable = `ETCDCTL_${name.toUpperCase()}`;
   const [flag, inherited] = [flags[name], env[variable] === '' ? undefined : env[variable]];
   if (flag === '') throw new UsageError(`--${name} must not be empty`);
   if (flag !== undefined && inherited !== undefined && flag !== inherited)
-    throw new UsageError(`--${name} conflicts with ${variable}. Remove the flag or unset the variable.`);
+    throw new UsageError(
+      `--${name} conflicts with ${variable}. Remove the flag or unset the variable.`,
+    );
   return flag ?? inherited;
 }
 
 function accessOf(flags: AccessArguments, env: Environment): AccessArguments {
-  const read = (name: keyof AccessArguments): string | undefined => flagOrVariable(name, flags, env);
+  const read = (name: keyof AccessArguments): string | undefined =>
+    flagOrVariable(name, flags, env);
   const files = { cacert: read('cacert'), cert: read('cert'), key: read('key') };
-  if ((files.cert === undefined) !== (files.key === undefined)) throw new UsageError('--cert and --key need each other');
+  if ((files.cert === undefined) !== (files.key === undefined))
+    throw new UsageError('--cert and --key need each other');
   const [user, password] = [read('user'), read('password')];
   if (user === undefined) {
     if (flags.password !== undefined) throw new UsageError('--password needs --user');
@@ -113,15 +129,30 @@ function accessOf(flags: AccessArguments, env: Environment): AccessArguments {
   // As in etcdctl, a separate password makes any colon part of the name.
   if (password !== undefined) return { ...files, user, password };
   const [, name, inline] = /^([^:]+):(.+)$/s.exec(user) ?? [];
-  if (name === undefined) throw new UsageError('--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.');
+  if (name === undefined)
+    throw new UsageError(
+      '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.',
+    );
   return { ...files, user: name, password: inline };
 }
 
-function attachOf(text: string, flags: AccessArguments, env: Environment): Pick<SiteArguments, 'attach' | 'access'> {
+function attachOf(
+  text: string,
+  flags: AccessArguments,
+  env: Environment,
+): Pick<SiteArguments, 'attach' | 'access'> {
   const access = accessOf(flags, env);
   const requiresTls = /^(?:0|f|false)$/i.test(env['ETCDCTL_INSECURE_TRANSPORT'] ?? '');
   try {
-    return { attach: readEndpoints(text, { ca: access.cacert, cert: access.cert, key: access.key, requiresTls }), access };
+    return {
+      attach: readEndpoints(text, {
+        ca: access.cacert,
+        cert: access.cert,
+        key: access.key,
+        requiresTls,
+      }),
+      access,
+    };
   } catch (error) {
     throw new UsageError(`--attach: ${error instanceof Error ? error.message : String(error)}`);
   }
@@ -141,18 +172,28 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
     if (values.help === true) return { type: 'help' };
     if (values.version === true) return { type: 'version' };
     const isHeadless = values.headless === true;
-    const misplaced = Object.keys(isHeadless ? SITE : HEADLESS).find((name) => Object.hasOwn(values, name));
-    if (misplaced !== undefined) throw new UsageError(`--${misplaced} ${isHeadless ? 'is nothing for --headless' : 'needs --headless'}`);
+    const misplaced = Object.keys(isHeadless ? SITE : HEADLESS).find((name) =>
+      Object.hasOwn(values, name),
+    );
+    if (misplaced !== undefined)
+      throw new UsageError(
+        `--${misplaced} ${isHeadless ? 'is nothing for --headless' : 'needs --headless'}`,
+      );
     const clientPort = whole('client-port', values['client-port'], 0, CLIENT_PORT_MAX);
     if (!isHeadless) {
       const [extra = command[0]] = positionals;
-      if (extra !== undefined) throw new UsageError(`${JSON.stringify(extra)}: files and commands need --headless`);
+      if (extra !== undefined)
+        throw new UsageError(`${JSON.stringify(extra)}: files and commands need --headless`);
       const host = values.host ?? '127.0.0.1';
-      const { attach, access } = values.attach === undefined ? {} : attachOf(values.attach, values, env);
+      const { attach, access } =
+        values.attach === undefined ? {} : attachOf(values.attach, values, env);
       if (attach !== undefined && !LOCAL.includes(host))
-        throw new UsageError('--attach shows a real cluster to this machine alone: leave out --host');
+        throw new UsageError(
+          '--attach shows a real cluster to this machine alone: leave out --host',
+        );
       const accessFlag = Object.keys(ACCESS).find((name) => Object.hasOwn(values, name));
-      if (attach === undefined && accessFlag !== undefined) throw new UsageError(`--${accessFlag} needs --attach`);
+      if (attach === undefined && accessFlag !== undefined)
+        throw new UsageError(`--${accessFlag} needs --attach`);
       return {
         type: 'site',
         host,
@@ -164,12 +205,14 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
         ...(access === undefined ? {} : { access }),
       };
     }
-    if (positionals.length > 1) throw new UsageError(`one scenario file, not ${JSON.stringify(positionals[1])} too`);
+    if (positionals.length > 1)
+      throw new UsageError(`one scenario file, not ${JSON.stringify(positionals[1])} too`);
     if (cut !== -1 && command.length === 0) throw new UsageError('a command must follow --');
     const profile = profileOf(values.profile);
     if (values.profile !== undefined && profile === undefined)
       throw new UsageError(`--profile: ${PROFILE_CHOICE}, not ${JSON.stringify(values.profile)}`);
-    if (values['enable-v2'] === true && profile === '3.6') throw new UsageError('--enable-v2: etcd 3.6 has no v2 API any more');
+    if (values['enable-v2'] === true && profile === '3.6')
+      throw new UsageError('--enable-v2: etcd 3.6 has no v2 API any more');
     const cluster = {
       seed: whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
       nodes: whole('nodes', values.nodes, 1, NODES_MAX),
@@ -180,13 +223,16 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
     return {
       type: 'headless',
       file: positionals[0],
-      cluster: Object.fromEntries(Object.entries(cluster).filter(([, value]) => value !== undefined)),
+      cluster: Object.fromEntries(
+        Object.entries(cluster).filter(([, value]) => value !== undefined),
+      ),
       trace: values.trace,
       save: values.save,
       command,
     };
   } catch (error) {
-    if (error instanceof UsageError || (error instanceof TypeError && 'code' in error)) return { type: 'error', message: error.message };
+    if (error instanceof UsageError || (error instanceof TypeError && 'code' in error))
+      return { type: 'error', message: error.message };
     throw error;
   }
 }

@@ -43,7 +43,11 @@ const CLOSE_REFUSED_MILLIS = 1000;
 
 const ignore = (): void => undefined;
 const REFUSED_CALL: Call = { message: ignore, halfClose: ignore, take: ignore, cancel: ignore };
-const refusalEvent = (reason: string): CallEvent => ({ type: 'end', code: Code.ResourceExhausted, message: `etcd-playground: ${reason}` });
+const refusalEvent = (reason: string): CallEvent => ({
+  type: 'end',
+  code: Code.ResourceExhausted,
+  message: `etcd-playground: ${reason}`,
+});
 
 /** Mutable; ends with its TCP connection. */
 export class Connection {
@@ -72,14 +76,25 @@ export class Connection {
   }
 
   /** @param receive gets the events of the response; the last is `end`, or the last `http-body` */
-  open(agent: string, input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>, receive: (event: CallEvent) => void): Call {
-    const refusal = this.#refusal ?? (this.#calls.size >= CALLS_MAX ? `a connection has at most ${CALLS_MAX} open calls` : undefined);
+  open(
+    agent: string,
+    input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>,
+    receive: (event: CallEvent) => void,
+  ): Call {
+    const refusal =
+      this.#refusal ??
+      (this.#calls.size >= CALLS_MAX
+        ? `a connection has at most ${CALLS_MAX} open calls`
+        : undefined);
     if (refusal !== undefined) {
       receive(refusalEvent(refusal));
       if (this.#refusal !== undefined) this.#closeSoon();
       return REFUSED_CALL;
     }
-    const upstream = (this.#upstream ??= this.#backend.connect({ ...this.#about, agent }, this.#listener));
+    const upstream = (this.#upstream ??= this.#backend.connect(
+      { ...this.#about, agent },
+      this.#listener,
+    ));
     const call = this.#next++;
     this.#calls.set(call, receive);
     upstream.send({ ...input, call });
@@ -122,7 +137,8 @@ export class Connection {
       if (receive === undefined) return;
       // The member's process has ended.
       if (event.type === 'refused' || event.type === 'broken') return this.#disconnect();
-      if (event.type === 'end' || (event.type === 'http-body' && event.last)) this.#calls.delete(call);
+      if (event.type === 'end' || (event.type === 'http-body' && event.last))
+        this.#calls.delete(call);
       receive(event);
     },
     ended: (refusal) => (refusal === undefined ? this.#disconnect() : this.refuse(refusal)),

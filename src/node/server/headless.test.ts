@@ -2,7 +2,12 @@ import { connect } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 
 import { KVService, MaintenanceService, WatchService } from '#etcd/api/rpc.ts';
-import { PutRequest, RangeRequest, WatchCreateRequest, type WatchRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  PutRequest,
+  RangeRequest,
+  WatchCreateRequest,
+  type WatchRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { testCluster, type TestCluster } from '#node/server/testing/test-cluster.ts';
@@ -16,12 +21,21 @@ const put = (key: string, value: string | Uint8Array): PutRequest => ({
   key: utf8(key),
   value: typeof value === 'string' ? utf8(value) : value,
 });
-const get = (key: string): RangeRequest => ({ ...RangeRequest.decode(EMPTY_BYTES), key: utf8(key) });
+const get = (key: string): RangeRequest => ({
+  ...RangeRequest.decode(EMPTY_BYTES),
+  key: utf8(key),
+});
 const watch = (key: string): WatchRequest => ({
-  requestUnion: { type: 'createRequest', value: { ...WatchCreateRequest.decode(EMPTY_BYTES), key: utf8(key) } },
+  requestUnion: {
+    type: 'createRequest',
+    value: { ...WatchCreateRequest.decode(EMPTY_BYTES), key: utf8(key) },
+  },
 });
 
-const open: { readonly clusters: TestCluster[]; readonly clients: GrpcClient[] } = { clusters: [], clients: [] };
+const open: { readonly clusters: TestCluster[]; readonly clients: GrpcClient[] } = {
+  clusters: [],
+  clients: [],
+};
 
 async function begin(...given: Parameters<typeof testCluster>): Promise<TestCluster> {
   const cluster = await testCluster(...given);
@@ -61,7 +75,9 @@ describe('the ports of a headless cluster', () => {
     const [first = '', second = ''] = endpoints;
     expect((await dial(first).ask(KVService.Put, put('a', 'b'))).status).toBe(0);
     const read = await dial(second).ask(KVService.Range, get('a'));
-    expect(read.messages.map(({ kvs }) => kvs.map(({ value }) => fromUtf8(value)))).toEqual([['b']]);
+    expect(read.messages.map(({ kvs }) => kvs.map(({ value }) => fromUtf8(value)))).toEqual([
+      ['b'],
+    ]);
     const health = await fetch(`${second}/health`);
     expect([health.status, await health.text()]).toEqual([200, '{"health":"true","reason":""}']);
     const gateway = await fetch(`${first}/v3/kv/range`, { method: 'POST', body: '{"key":"YQ=="}' });
@@ -74,10 +90,19 @@ describe('the ports of a headless cluster', () => {
     const client = dial(endpoints[0]);
     const empty = await client.ask(KVService.Put, put('', 'b'));
     expect([empty.status, empty.text]).toEqual([3, 'etcdserver: key is not provided']);
-    const unknown = await client.ask({ ...KVService.Put, path: '/etcdserverpb.KV/Nothing' }, put('a', 'b'));
-    expect([unknown.status, unknown.text]).toEqual([12, 'unknown method Nothing for service etcdserverpb.KV']);
+    const unknown = await client.ask(
+      { ...KVService.Put, path: '/etcdserverpb.KV/Nothing' },
+      put('a', 'b'),
+    );
+    expect([unknown.status, unknown.text]).toEqual([
+      12,
+      'unknown method Nothing for service etcdserverpb.KV',
+    ]);
     const large = await client.ask(KVService.Put, put('a', new Uint8Array(2 ** 21)));
-    expect([large.status, large.text]).toEqual([8, 'grpc: received message larger than max (2097160 vs. 2097152)']);
+    expect([large.status, large.text]).toEqual([
+      8,
+      'grpc: received message larger than max (2097160 vs. 2097152)',
+    ]);
     const late = await client.ask(KVService.Put, put('a', 'b'), { 'grpc-timeout': '1n' });
     expect([late.status, late.text]).toEqual([4, 'context deadline exceeded']);
   });
@@ -90,10 +115,13 @@ describe('the ports of a headless cluster', () => {
     await stream.until(1);
     stream.stream.pause();
     const value = new Uint8Array(400_000).fill(120);
-    for (let i = 0; i < 5; i++) expect((await client.ask(KVService.Put, put('big', value))).status).toBe(0);
+    for (let i = 0; i < 5; i++)
+      expect((await client.ask(KVService.Put, put('big', value))).status).toBe(0);
     stream.stream.resume();
     await until(() => stream.messages.flatMap(({ events }) => events).length === 5);
-    expect(stream.messages.flatMap(({ events }) => events).map(({ kv }) => kv?.value.length)).toEqual(Array(5).fill(400_000));
+    expect(
+      stream.messages.flatMap(({ events }) => events).map(({ kv }) => kv?.value.length),
+    ).toEqual(Array(5).fill(400_000));
     stream.stream.close();
     await stream.ended;
     const snapshot = await client.ask(MaintenanceService.Snapshot, {});
@@ -119,7 +147,9 @@ describe('the ports of a headless cluster', () => {
   });
 
   it('are silent while the member is frozen', async () => {
-    const { endpoints } = await begin(`play until 'key "cue" = "freeze"'\nplay freeze 1\nplay run 500ms\nplay thaw 1\nplay run 1h`);
+    const { endpoints } = await begin(
+      `play until 'key "cue" = "freeze"'\nplay freeze 1\nplay run 500ms\nplay thaw 1\nplay run 1h`,
+    );
     const [first = '', second = ''] = endpoints;
     const asked = dial(first);
     await asked.ask(KVService.Range, get('a'));

@@ -95,7 +95,9 @@ export class HeadlessCluster {
       this.#sim === undefined || hostPort === undefined ? [] : addressesOf(this.#sim, hostPort),
     );
     this.#ports = new MemberPorts(backend, (port, error) => {
-      this.#portFailure ??= new Error(`port ${port} of 127.0.0.1 cannot be opened: ${error.message}; --client-port takes others`);
+      this.#portFailure ??= new Error(
+        `port ${port} of 127.0.0.1 cannot be opened: ${error.message}; --client-port takes others`,
+      );
       this.stop();
     });
     const submitPending = (sim: Simulator): boolean => {
@@ -106,7 +108,8 @@ export class HeadlessCluster {
         const done = sim.submit(command);
         if (done.type === 'error') setup.print(`play: ${done.message}\n`);
       }
-      for (const refusal of this.#clients.submit(sim)) setup.print(`a client was refused: ${refusal}\n`);
+      for (const refusal of this.#clients.submit(sim))
+        setup.print(`a client was refused: ${refusal}\n`);
       if (sim.commandCount === before) return false;
       // Only input from outside leads to trimming, so a scenario without clients always produces the same trace.
       const nodes = membersToTrim(sim, host);
@@ -135,12 +138,15 @@ export class HeadlessCluster {
 
   /** Client URLs of the running members. */
   get endpoints(): readonly string[] {
-    return this.#sim === undefined ? [] : placesOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
+    return this.#sim === undefined
+      ? []
+      : placesOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
   }
 
   /** Resolves when a member leads and the ports are open; false if one of them could not be. */
   async ready(): Promise<boolean> {
-    if (this.#sim === undefined || leaderName(this.#sim) === undefined) await once(this.#events, 'leader');
+    if (this.#sim === undefined || leaderName(this.#sim) === undefined)
+      await once(this.#events, 'leader');
     await this.#ports.opened();
     return this.#portFailure === undefined;
   }
@@ -195,7 +201,13 @@ export class HeadlessCluster {
     }
     const unfinished = end?.failure === undefined ? progress?.() : undefined;
     const violations = [...new Set([...this.#earlierViolations, ...this.#seen.names()])];
-    return { failure: end?.failure, unfinished, violations, sim: this.#sim, instants: this.#instants };
+    return {
+      failure: end?.failure,
+      unfinished,
+      violations,
+      sim: this.#sim,
+      instants: this.#instants,
+    };
   }
 
   stop(): void {
@@ -223,9 +235,12 @@ export class HeadlessCluster {
   }
 
   #warnIfTooLong(sim: Simulator): void {
-    if (this.#setup.recordedBytesMax === undefined || sim.isRecorded || this.#hasWarnedOfLength) return;
+    if (this.#setup.recordedBytesMax === undefined || sim.isRecorded || this.#hasWarnedOfLength)
+      return;
     this.#hasWarnedOfLength = true;
-    this.#setup.print('The run has become too long to be recorded; it goes on, and cannot be played again.\n');
+    this.#setup.print(
+      'The run has become too long to be recorded; it goes on, and cannot be played again.\n',
+    );
   }
 
   #backend(): Backend {

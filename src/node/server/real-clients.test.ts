@@ -34,7 +34,13 @@ const python =
   (program: string): Writer =>
   (endpoints, acknowledged) =>
     new Promise((resolve, reject) => {
-      const child = spawn(PYTHON, ['-u', '-c', program, String(WRITES), ...endpoints.map((url) => new URL(url).port)]);
+      const child = spawn(PYTHON, [
+        '-u',
+        '-c',
+        program,
+        String(WRITES),
+        ...endpoints.map((url) => new URL(url).port),
+      ]);
       let said = '';
       child.stdout.on('data', (data: Buffer) => {
         said += data.toString();
@@ -77,14 +83,21 @@ const etcdctl =
   async (endpoints, acknowledged) => {
     const env = { ...process.env, ETCDCTL_API: '3' };
     for (const key of keys)
-      await promisify(execFile)(program, [`--endpoints=${endpoints.join()}`, '--command-timeout=3s', 'put', key, 'x'], { env }).then(
+      await promisify(execFile)(
+        program,
+        [`--endpoints=${endpoints.join()}`, '--command-timeout=3s', 'put', key, 'x'],
+        { env },
+      ).then(
         () => acknowledged(key),
         () => undefined, // nobody knows whether it was written
       );
   };
 
 const etcd3: Writer = async (endpoints, acknowledged) => {
-  const client = new Etcd3({ hosts: [...endpoints], defaultCallOptions: () => ({ deadline: Date.now() + 3000 }) });
+  const client = new Etcd3({
+    hosts: [...endpoints],
+    defaultCallOptions: () => ({ deadline: Date.now() + 3000 }),
+  });
   for (const key of keys)
     await client
       .put(key)
@@ -97,7 +110,10 @@ const etcd3: Writer = async (endpoints, acknowledged) => {
 };
 
 /** Plays a writer against a cluster that loses its leader after a few writes. */
-async function play(write: Writer, readBack: (endpoint: string) => Promise<readonly string[]>): Promise<void> {
+async function play(
+  write: Writer,
+  readBack: (endpoint: string) => Promise<readonly string[]>,
+): Promise<void> {
   const cluster = await testCluster(LOSE_LEADER, { enableV2: true });
   const client = new GrpcClient(cluster.endpoints[0] ?? '');
   const cue = { ...PutRequest.decode(EMPTY_BYTES), key: utf8('cue'), value: utf8('now') };
@@ -112,7 +128,9 @@ async function play(write: Writer, readBack: (endpoint: string) => Promise<reado
     expect(cluster.printed()).toContain('play kill leader');
     // Each failure takes as long as its client waits; the others go through.
     expect(acknowledged.length).toBeGreaterThan(WRITES / 2);
-    expect(await readBack(cluster.endpoints[1] ?? '')).toEqual(expect.arrayContaining(acknowledged));
+    expect(await readBack(cluster.endpoints[1] ?? '')).toEqual(
+      expect.arrayContaining(acknowledged),
+    );
   } finally {
     client.close();
     expect((await cluster.stop()).violations).toEqual([]);

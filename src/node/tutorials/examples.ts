@@ -29,8 +29,18 @@ export interface Part {
   readonly examples: readonly Example[];
 }
 
-const ok = (id: string, paste: string, ...says: string[]): Example => ({ id, paste, outcome: 'works', says });
-const told = (id: string, paste: string, ...says: string[]): Example => ({ id, paste, outcome: 'explained', says });
+const ok = (id: string, paste: string, ...says: string[]): Example => ({
+  id,
+  paste,
+  outcome: 'works',
+  says,
+});
+const told = (id: string, paste: string, ...says: string[]): Example => ({
+  id,
+  paste,
+  outcome: 'explained',
+  says,
+});
 
 /** The page's own members give their ports and directories back. */
 const FREE = 'play kill all; play wipe all';
@@ -66,11 +76,31 @@ export const PARTS: readonly Part[] = [
         says: ['etcd runs beside this shell, its log is written to etcd.log'],
         wait: STARTED,
       },
-      ok('S0-5', 'docker exec etcd /usr/local/bin/etcd --version', 'etcd Version: 3.5', 'Git SHA:', 'Go Version:', 'Go OS/Arch:'),
-      ok('S0-6', 'docker exec etcd /usr/local/bin/etcdctl version', 'etcdctl version: 3.5', 'API version: 3.5'),
+      ok(
+        'S0-5',
+        'docker exec etcd /usr/local/bin/etcd --version',
+        'etcd Version: 3.5',
+        'Git SHA:',
+        'Go Version:',
+        'Go OS/Arch:',
+      ),
+      ok(
+        'S0-6',
+        'docker exec etcd /usr/local/bin/etcdctl version',
+        'etcdctl version: 3.5',
+        'API version: 3.5',
+      ),
       ok('S0-7', 'docker exec etcd /usr/local/bin/etcdutl version', 'etcdutl version: 3.5'),
-      ok('S0-8', 'docker exec etcd /usr/local/bin/etcdctl endpoint health', 'is healthy: successfully committed proposal: took = '),
-      ok('S0-9', 'docker exec etcd /usr/local/bin/etcdctl put foo bar\ndocker exec etcd /usr/local/bin/etcdctl get foo', 'OK\nfoo\nbar\n'),
+      ok(
+        'S0-8',
+        'docker exec etcd /usr/local/bin/etcdctl endpoint health',
+        'is healthy: successfully committed proposal: took = ',
+      ),
+      ok(
+        'S0-9',
+        'docker exec etcd /usr/local/bin/etcdctl put foo bar\ndocker exec etcd /usr/local/bin/etcdctl get foo',
+        'OK\nfoo\nbar\n',
+      ),
       told('S0-10', 'docker image pull tzfun/etcd-workbench:1.1.2', 'there are no containers here'),
     ],
   },
@@ -81,10 +111,22 @@ export const PARTS: readonly Part[] = [
       ok('S1-2', './etcdctl.exe h', 'etcdctl', 'put'),
       ok('S1-3', 'export ETCDCTL_API=3'),
       ok('S1-3 PowerShell', '$Env:ETCDCTL_API=3'),
-      ok('S1-4', '> $ etcdctl version\n> etcdctl version: 3.3.13\n> API version: 3.3', 'etcdctl version: '),
+      ok(
+        'S1-4',
+        '> $ etcdctl version\n> etcdctl version: 3.3.13\n> API version: 3.3',
+        'etcdctl version: ',
+      ),
       ok('S1-6', '$ etcdctl put foo bar\nOK', 'OK\n'),
-      ok('S1-7', '$ etcdctl lease grant 10\nlease 32695410dcc0ca06 granted with TTL(10s)', 'lease ID granted with TTL(10s)'),
-      ok('S1-8', '$ etcdctl put foo1 bar1 --lease=32695410dcc0ca06', 'Error: etcdserver: requested lease not found'),
+      ok(
+        'S1-7',
+        '$ etcdctl lease grant 10\nlease 32695410dcc0ca06 granted with TTL(10s)',
+        'lease ID granted with TTL(10s)',
+      ),
+      ok(
+        'S1-8',
+        '$ etcdctl put foo1 bar1 --lease=32695410dcc0ca06',
+        'Error: etcdserver: requested lease not found',
+      ),
       ok('S1-9', '$ etcdctl get foo', 'foo\nbar\n'),
       ok('S1-10', '$ etcdctl get foo --hex', '\\x66\\x6f\\x6f\n\\x62\\x61\\x72\n'),
       ok('S1-11', '$ etcdctl get foo --print-value-only', 'bar\n'),
@@ -114,19 +156,36 @@ export const PARTS: readonly Part[] = [
         says: ['PUT\n/dc/beijing1\n13557\n', 'DELETE\n/dc/beijing1\n\n'],
         watches: true,
       },
-      ok('S1-19', "$ LEASE=$(etcdctl lease grant 60 | awk '{print $2}'); etcdctl put /dc/beijing1 13557 --lease=$LEASE", 'OK'),
-      ok('S1-20', '$ timeout 90 etcdctl lease keep-alive $LEASE; sleep 70', 'lease ID keepalived with TTL(60)'),
+      ok(
+        'S1-19',
+        "$ LEASE=$(etcdctl lease grant 60 | awk '{print $2}'); etcdctl put /dc/beijing1 13557 --lease=$LEASE",
+        'OK',
+      ),
+      ok(
+        'S1-20',
+        '$ timeout 90 etcdctl lease keep-alive $LEASE; sleep 70',
+        'lease ID keepalived with TTL(60)',
+      ),
     ],
   },
   {
     title: 'Installation and the first keys (S2)',
     nodes: 1,
     examples: [
-      told('S2-9', 'wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/etcd-v3.5.15-linux-amd64.tar.gz', OFFICIAL),
-      told('S2-9b', 'tar zxvf etcd-v3.5.15-linux-amd64.tar.gz\nln -s etcd-v3.5.15-linux-amd64 etcd', OFFICIAL),
+      told(
+        'S2-9',
+        'wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/etcd-v3.5.15-linux-amd64.tar.gz',
+        OFFICIAL,
+      ),
+      told(
+        'S2-9b',
+        'tar zxvf etcd-v3.5.15-linux-amd64.tar.gz\nln -s etcd-v3.5.15-linux-amd64 etcd',
+        OFFICIAL,
+      ),
       {
         id: 'S2-10',
-        paste: "nohup ./etcd --listen-client-urls 'http://0.0.0.0:2379' --advertise-client-urls 'http://0.0.0.0:2379' &",
+        paste:
+          "nohup ./etcd --listen-client-urls 'http://0.0.0.0:2379' --advertise-client-urls 'http://0.0.0.0:2379' &",
         before: FREE,
         outcome: 'works',
         says: ["nohup: ignoring input and appending output to 'nohup.out'"],
@@ -146,7 +205,12 @@ export const PARTS: readonly Part[] = [
         '8e9e05c52164694d became candidate at term 2\n8e9e05c52164694d received MsgVoteResp from 8e9e05c52164694d at term 2\n',
         '8e9e05c52164694d became leader at term 2\nraft.node: 8e9e05c52164694d elected leader 8e9e05c52164694d at term 2\n',
       ),
-      ok('S2-14', 'cat nohup.out', '"msg":"published local member to cluster through raft"', '"msg":"ready to serve client requests"'),
+      ok(
+        'S2-14',
+        'cat nohup.out',
+        '"msg":"published local member to cluster through raft"',
+        '"msg":"ready to serve client requests"',
+      ),
       ok(
         'S2-15',
         'root@ubuntu:/opt/etcd# ./etcdctl put name etcd\nOK\nroot@ubuntu:/opt/etcd# ./etcdctl get name\nname\netcd\nroot@ubuntu:/opt/etcd# ./etcdctl del name\n1\nroot@ubuntu:/opt/etcd# ./etcdctl get name\nroot@ubuntu:/opt/etcd#',
@@ -164,7 +228,11 @@ export const PARTS: readonly Part[] = [
         'root@ubuntu:/opt/etcd# ./etcdctl put "/cron/jobs/job1" "{...job1}"\nOK\nroot@ubuntu:/opt/etcd# ./etcdctl put "/cron/jobs/job2" "{...job2}"\nOK',
         'OK\nOK\n',
       ),
-      ok('S2-16b', 'root@ubuntu:/opt/etcd# ./etcdctl get "/cron/jobs/job1"', '/cron/jobs/job1\n{...job1}\n'),
+      ok(
+        'S2-16b',
+        'root@ubuntu:/opt/etcd# ./etcdctl get "/cron/jobs/job1"',
+        '/cron/jobs/job1\n{...job1}\n',
+      ),
       ok(
         'S2-16c',
         'root@ubuntu:/opt/etcd# ./etcdctl get "/cron/jobs" --prefix',
@@ -190,15 +258,31 @@ export const PARTS: readonly Part[] = [
         'foo\nbar_new\nfoo1\nbar1\n',
       ),
       ok('S3-6', '$ etcdctl compact 5\ncompacted revision 5', 'compacted revision 5'),
-      ok('S3-6b', '$ etcdctl get --rev=4 foo', 'Error: etcdserver: mvcc: required revision has been compacted'),
-      ok('S3-7', '$ etcdctl lease grant 10\nlease 32695410dcc0ca06 granted with TTL(10s)', 'granted with TTL(10s)'),
-      ok('S3-7b', '$ etcdctl put --lease=32695410dcc0ca06 foo bar', 'Error: etcdserver: requested lease not found'),
+      ok(
+        'S3-6b',
+        '$ etcdctl get --rev=4 foo',
+        'Error: etcdserver: mvcc: required revision has been compacted',
+      ),
+      ok(
+        'S3-7',
+        '$ etcdctl lease grant 10\nlease 32695410dcc0ca06 granted with TTL(10s)',
+        'granted with TTL(10s)',
+      ),
+      ok(
+        'S3-7b',
+        '$ etcdctl put --lease=32695410dcc0ca06 foo bar',
+        'Error: etcdserver: requested lease not found',
+      ),
       ok(
         'S3-8',
         'curl -L http://localhost:2379/v3alpha/kv/put \\\n\t-X POST -d \'{"key": "Zm9v", "value": "YmFy"}\'\n# {"header":{"cluster_id":"12585971608760269493"}}',
         '404 page not found',
       ),
-      ok('S3-8 today', 'curl -L http://localhost:2379/v3/kv/put -X POST -d \'{"key": "Zm9v", "value": "YmFy"}\'', '"revision":"6"'),
+      ok(
+        'S3-8 today',
+        'curl -L http://localhost:2379/v3/kv/put -X POST -d \'{"key": "Zm9v", "value": "YmFy"}\'',
+        '"revision":"6"',
+      ),
       ok(
         'S3-9 today',
         'curl -L http://localhost:2379/v3/kv/range -X POST -d \'{"key": "Zm9v"}\' | jq -r ".kvs[0].value | @base64d"',
@@ -211,9 +295,16 @@ export const PARTS: readonly Part[] = [
     title: 'A cluster from files and scripts (S4)',
     nodes: 3,
     examples: [
-      told('S4-1', '2  git clone https://gitee.com/hcrwang/etcd.git', 'no repositories are fetched here'),
+      told(
+        'S4-1',
+        '2  git clone https://gitee.com/hcrwang/etcd.git',
+        'no repositories are fetched here',
+      ),
       told('S4-1b', 'tar -C /usr/local -xzf go1.15.3.linux-amd64.tar.gz', OFFICIAL),
-      ok('S4-1c', 'export GOPATH=~/.go # 在home目录下的go目录\nexport PATH=$PATH:/usr/local/go/bin'),
+      ok(
+        'S4-1c',
+        'export GOPATH=~/.go # 在home目录下的go目录\nexport PATH=$PATH:/usr/local/go/bin',
+      ),
       told('S4-1d', '$ go env -w GO111MODULE=on', 'nothing is built here'),
       ok('S4-1e', '$ echo "export GO111MODULE=on" >> ~/.profile\n$ source ~/.profile'),
       {
@@ -225,7 +316,12 @@ export const PARTS: readonly Part[] = [
         says: ["nohup: ignoring input and appending output to 'nohup.out'"],
         wait: STARTED,
       },
-      ok('S4-2b', 'curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=hi; ls data.etcd/member', '"action":"set"', 'snap\nwal\n'),
+      ok(
+        'S4-2b',
+        'curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=hi; ls data.etcd/member',
+        '"action":"set"',
+        'snap\nwal\n',
+      ),
       told('S4-3', './etcd --enable-v3', 'flag provided but not defined: -enable-v3'),
       ok('S4-5', CONFIG_FILES),
       {
@@ -243,8 +339,17 @@ export const PARTS: readonly Part[] = [
         'xmge@xmge-Vostro-3667:~/show/etcd_cluster/etcd1$ ./etcdctl member list',
         '470f778210a711ed, started, etcd-3, http://127.0.0.1:2580, http://127.0.0.1:2579, false\n47a42fb96a975854, started, etcd-1, http://127.0.0.1:2380, http://127.0.0.1:2379, false\n72ab37cc61e2023b, started, etcd-2, http://127.0.0.1:2480, http://127.0.0.1:2479, false\n',
       ),
-      ok('S4-8', 'curl -L <http://127.0.0.1:2379/version>', '"etcdserver":"3.5', '"etcdcluster":"3.5.0"'),
-      ok('S4-8b', 'ubuntu@VM-0-13-ubuntu:~$ curl -L http://127.0.0.1:2379/version', '"etcdserver":"3.5'),
+      ok(
+        'S4-8',
+        'curl -L <http://127.0.0.1:2379/version>',
+        '"etcdserver":"3.5',
+        '"etcdcluster":"3.5.0"',
+      ),
+      ok(
+        'S4-8b',
+        'ubuntu@VM-0-13-ubuntu:~$ curl -L http://127.0.0.1:2379/version',
+        '"etcdserver":"3.5',
+      ),
       ok(
         'S4-8c',
         '1  ubuntu@VM-0-13-ubuntu:~$ http http://127.0.0.1:2379/version\n2  HTTP/1.1 200 OK',
@@ -259,17 +364,49 @@ export const PARTS: readonly Part[] = [
     nodes: 1,
     v2: true,
     examples: [
-      ok('S4-10', 'curl <http://127.0.0.1:2379/v2/keys/message> -XPUT -d value="Hello world"', '"action":"set"', '"value":"Hello world"'),
+      ok(
+        'S4-10',
+        'curl <http://127.0.0.1:2379/v2/keys/message> -XPUT -d value="Hello world"',
+        '"action":"set"',
+        '"value":"Hello world"',
+      ),
       told(
         'S4-10b',
         '→ client curl http://127.0.0.1:4001/v2/keys/message -XPUT -d value="hello world"',
         'Failed to connect to 127.0.0.1 port 4001',
       ),
-      ok('S4-11', 'curl <http://127.0.0.1:2379/v2/keys/message>', '"action":"get"', '"value":"Hello world"'),
-      ok('S4-10c', 'curl <http://127.0.0.1:2379/v2/keys/message> -XPUT -d value="Hello etcd"', '"prevNode"', '"value":"Hello etcd"'),
-      ok('S4-12', 'curl <http://127.0.0.1:2379/v2/keys/message> -XDELETE', '"action":"delete"', '"prevNode"'),
-      ok('S4-13', 'curl -i http://127.0.0.1:2379/v2/keys/', 'X-Etcd-Cluster-Id', 'X-Etcd-Index', 'X-Raft-Index', 'X-Raft-Term'),
-      ok('S4-14', 'curl <http://127.0.0.1:2379/v2/keys/foo> -XPUT -d value=bar -d ttl=5', '"expiration"', '"ttl":5'),
+      ok(
+        'S4-11',
+        'curl <http://127.0.0.1:2379/v2/keys/message>',
+        '"action":"get"',
+        '"value":"Hello world"',
+      ),
+      ok(
+        'S4-10c',
+        'curl <http://127.0.0.1:2379/v2/keys/message> -XPUT -d value="Hello etcd"',
+        '"prevNode"',
+        '"value":"Hello etcd"',
+      ),
+      ok(
+        'S4-12',
+        'curl <http://127.0.0.1:2379/v2/keys/message> -XDELETE',
+        '"action":"delete"',
+        '"prevNode"',
+      ),
+      ok(
+        'S4-13',
+        'curl -i http://127.0.0.1:2379/v2/keys/',
+        'X-Etcd-Cluster-Id',
+        'X-Etcd-Index',
+        'X-Raft-Index',
+        'X-Raft-Term',
+      ),
+      ok(
+        'S4-14',
+        'curl <http://127.0.0.1:2379/v2/keys/foo> -XPUT -d value=bar -d ttl=5',
+        '"expiration"',
+        '"ttl":5',
+      ),
       {
         id: 'S4-17',
         paste: 'curl <http://127.0.0.1:2379/v2/keys/foo?wait=true>',
@@ -278,14 +415,42 @@ export const PARTS: readonly Part[] = [
         watches: true,
       },
       ok('S4-17b', 'curl http://127.0.0.1:2379/v2/keys/foo -XPUT -d value=bar2', '"value":"bar2"'),
-      ok('S4-20', 'curl <http://127.0.0.1:2379/v2/keys/dir> -XPUT -d dir=true', '"action":"set"', '"dir":true'),
+      ok(
+        'S4-20',
+        'curl <http://127.0.0.1:2379/v2/keys/dir> -XPUT -d dir=true',
+        '"action":"set"',
+        '"dir":true',
+      ),
       ok('S4-20b', 'curl <http://127.0.0.1:2379/v2/keys/dir>', '"key":"/dir"'),
       ok('S4-21', 'curl <http://127.0.0.1:2379/v2/keys/dir?recursive=true>', '"key":"/dir"'),
-      { id: 'S4-19', paste: 'curl http://127.0.0.1:2379/v2/keys/dir?recursive=true&wait=true', outcome: 'works', says: ['"key":"/dir"'] },
-      ok('S4-22', "curl 'http://127.0.0.1:2379/v2/keys/dir?dir=true' -XDELETE", '"action":"delete"'),
-      ok('S4-31', 'http PUT http://127.0.0.1:2379/v2/keys/message value=="hello, etcd"', '"action": "set"', '"value": "hello, etcd"'),
-      ok('S4-31b', '1  ubuntu@VM-0-13-ubuntu:~$ http GET http://127.0.0.1:2379/v2/keys/message', '"action": "get"'),
-      ok('S4-31c', 'http PUT http://127.0.0.1:2379/v2/keys/message value=="I\'m changed"', '"prevNode"', "I'm changed"),
+      {
+        id: 'S4-19',
+        paste: 'curl http://127.0.0.1:2379/v2/keys/dir?recursive=true&wait=true',
+        outcome: 'works',
+        says: ['"key":"/dir"'],
+      },
+      ok(
+        'S4-22',
+        "curl 'http://127.0.0.1:2379/v2/keys/dir?dir=true' -XDELETE",
+        '"action":"delete"',
+      ),
+      ok(
+        'S4-31',
+        'http PUT http://127.0.0.1:2379/v2/keys/message value=="hello, etcd"',
+        '"action": "set"',
+        '"value": "hello, etcd"',
+      ),
+      ok(
+        'S4-31b',
+        '1  ubuntu@VM-0-13-ubuntu:~$ http GET http://127.0.0.1:2379/v2/keys/message',
+        '"action": "get"',
+      ),
+      ok(
+        'S4-31c',
+        'http PUT http://127.0.0.1:2379/v2/keys/message value=="I\'m changed"',
+        '"prevNode"',
+        "I'm changed",
+      ),
       ok('S4-31d', 'http DELETE http://127.0.0.1:2379/v2/keys/message', '"action": "delete"'),
       {
         id: 'S4-31e',
@@ -294,14 +459,29 @@ export const PARTS: readonly Part[] = [
         says: ['"ttl": 5'],
         wait: 7000,
       },
-      ok('S4-31f', 'http http://127.0.0.1:2379/v2/keys/tempkey', '"errorCode": 100', '"message": "Key not found"'),
-      ok('S4-23', 'curl http://127.0.0.1:2379/v2/keys/queue -XPOST -d value=job1', '"action":"create"', '/queue/000000000000000'),
+      ok(
+        'S4-31f',
+        'http http://127.0.0.1:2379/v2/keys/tempkey',
+        '"errorCode": 100',
+        '"message": "Key not found"',
+      ),
+      ok(
+        'S4-23',
+        'curl http://127.0.0.1:2379/v2/keys/queue -XPOST -d value=job1',
+        '"action":"create"',
+        '/queue/000000000000000',
+      ),
       ok(
         'S4-25',
         'http PUT http://127.0.0.1:2379/v2/keys/cas value==bar; http PUT http://127.0.0.1:2379/v2/keys/cas prevValue==bar value==new',
         '"action": "compareAndSwap"',
       ),
-      ok('S4-25b', 'http PUT http://127.0.0.1:2379/v2/keys/cas prevValue==bar value==new', '"errorCode": 101', '[bar != new]'),
+      ok(
+        'S4-25b',
+        'http PUT http://127.0.0.1:2379/v2/keys/cas prevValue==bar value==new',
+        '"errorCode": 101',
+        '[bar != new]',
+      ),
       ok('S4-28', 'curl http://127.0.0.1:2379/v2/members', '"members":[', '"peerURLs"'),
       ok('S4-29', 'curl http://127.0.0.1:2379/v2/stats/self', '"state"'),
       ok('S4-29b', 'curl http://127.0.0.1:2379/v2/state/store', '404 page not found'),

@@ -28,10 +28,12 @@ function cell(text: string, length: number): string {
 /** The whole file. */
 export function tutorialsTable(parts: readonly Part[]): string {
   const all = parts.flatMap((part) => part.examples);
-  const count = (outcome: Example['outcome']): number => all.filter((e) => e.outcome === outcome).length;
+  const count = (outcome: Example['outcome']): number =>
+    all.filter((e) => e.outcome === outcome).length;
   const total = `${all.length} examples: ${count('works')} work, ${count('explained')} explain themselves.\n`;
   const tables = parts.map(
-    (part) => `\n## ${part.title}\n\n| # | pasted | result | it says |\n|---|---|---|---|\n${part.examples.map(row).join('\n')}\n`,
+    (part) =>
+      `\n## ${part.title}\n\n| # | pasted | result | it says |\n|---|---|---|---|\n${part.examples.map(row).join('\n')}\n`,
   );
   return `${HEAD}\n${total}${tables.join('')}`;
 }

@@ -21,7 +21,11 @@ const comparable = (text: string): string => text.replace(/\b[0-9a-f]{16}\b/g, '
 export function tryPart(part: Part): readonly Tried[] {
   const lab = new ShellFixture({ nodes: part.nodes, enableV2: part.v2 === true }, {}, COLUMNS);
   lab.pass(2000);
-  const watching: { readonly example: Example; readonly printed: () => string; readonly end: () => void }[] = [];
+  const watching: {
+    readonly example: Example;
+    readonly printed: () => string;
+    readonly end: () => void;
+  }[] = [];
   const tried = part.examples.flatMap((example): readonly Tried[] => {
     if (example.before !== undefined) lab.line(example.before);
     const begun = lab.begin(cleanPaste(example.paste), undefined);
@@ -51,6 +55,14 @@ export function tryPart(part: Part): readonly Tried[] {
 }
 
 function judged(example: Example, printed: string): Tried {
-  const missing = example.says.filter((text) => !printed.includes(text) && !comparable(printed).includes(comparable(text)));
-  return { example, printed, missing: printed.includes('command not found') ? [...missing, 'no `command not found`'] : missing };
+  const missing = example.says.filter(
+    (text) => !printed.includes(text) && !comparable(printed).includes(comparable(text)),
+  );
+  return {
+    example,
+    printed,
+    missing: printed.includes('command not found')
+      ? [...missing, 'no `command not found`']
+      : missing,
+  };
 }

@@ -23,7 +23,9 @@ export function textOf(bytes: Bytes): string | undefined {
 export function showBytes(bytes: Bytes): string {
   return (
     textOf(bytes) ??
-    Array.from(bytes, (b) => (b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`)).join('')
+    Array.from(bytes, (b) =>
+      b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`,
+    ).join('')
   );
 }
 
@@ -41,7 +43,9 @@ export function hexDump(bytes: Bytes): string {
   for (let at = 0; at < bytes.length; at += HEX_COLUMNS) {
     const row = bytes.subarray(at, at + HEX_COLUMNS);
     const hex = Array.from(row, (b) => b.toString(16).padStart(2, '0')).join(' ');
-    const text = Array.from(row, (b) => (b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : '.')).join('');
+    const text = Array.from(row, (b) =>
+      b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : '.',
+    ).join('');
     lines.push(`${at.toString(16).padStart(4, '0')}  ${hex.padEnd(HEX_COLUMNS * 3 - 1)}  ${text}`);
   }
   return lines.join('\n');
@@ -65,7 +69,8 @@ export function prettyJson(bytes: Bytes): string | undefined {
     return undefined;
   }
   let depth = 0;
-  const newLine = (change: number): string => `\n${'  '.repeat(Math.min((depth += change), INDENT_LEVELS_MAX))}`;
+  const newLine = (change: number): string =>
+    `\n${'  '.repeat(Math.min((depth += change), INDENT_LEVELS_MAX))}`;
   return Array.from(text.matchAll(JSON_TOKEN), ([token]) => {
     if (token === '{' || token === '[') return token + newLine(1);
     if (token === '}' || token === ']') return newLine(-1) + token;

@@ -2,7 +2,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
-import { byteId, hexDump, isPrefix, prettyJson, shellWord, showBytes, showLine, textOf } from '#protocol/data/byte-text.ts';
+import {
+  byteId,
+  hexDump,
+  isPrefix,
+  prettyJson,
+  shellWord,
+  showBytes,
+  showLine,
+  textOf,
+} from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 import { listRows, treeRows } from '#protocol/data/key-tree.ts';
 import { gatewayLine, needsGateway, parseGatewayTxn, txnJson } from '#protocol/data/txn-json.ts';
@@ -15,7 +24,9 @@ describe('bytes', () => {
     expect(showBytes(Uint8Array.of(0xff, 0x41))).toBe('\\xffA');
     expect(showBytes(Uint8Array.of(0x1b, 0x5b))).toBe('\\x1b[');
     expect(showLine(utf8('a\nb'))).toBe('a⏎b');
-    expect(hexDump(utf8('abcdefghi'))).toBe('0000  61 62 63 64 65 66 67 68  abcdefgh\n0008  69                       i');
+    expect(hexDump(utf8('abcdefghi'))).toBe(
+      '0000  61 62 63 64 65 66 67 68  abcdefgh\n0008  69                       i',
+    );
   });
 
   it('are laid out if they are an object or a list in JSON', () => {
@@ -56,20 +67,37 @@ describe('the tree of keys', () => {
   const names = ['/a/b/1', '/a/b/2', '/a/c', 'plain', 'x/'];
   const shown = (isOpen: (path: string) => boolean): readonly string[] =>
     treeRows(names, isOpen).map(
-      (row) => `${'  '.repeat(row.level - 1)}${row.name}${row.index === undefined ? ` (${row.count})` : ''} ${row.place}/${row.siblings}`,
+      (row) =>
+        `${'  '.repeat(row.level - 1)}${row.name}${row.index === undefined ? ` (${row.count})` : ''} ${row.place}/${row.siblings}`,
     );
 
   it('cuts keys at each slash, and counts what is below', () => {
-    expect(shown(() => true)).toEqual(['/a/ (3) 1/3', '  b/ (2) 1/2', '    1 1/2', '    2 2/2', '  c 2/2', 'plain 2/3', 'x/ 3/3']);
+    expect(shown(() => true)).toEqual([
+      '/a/ (3) 1/3',
+      '  b/ (2) 1/2',
+      '    1 1/2',
+      '    2 2/2',
+      '  c 2/2',
+      'plain 2/3',
+      'x/ 3/3',
+    ]);
   });
 
   it('hides what is in a closed folder', () => {
-    expect(shown((path) => path === '/a/')).toEqual(['/a/ (3) 1/3', '  b/ (2) 1/2', '  c 2/2', 'plain 2/3', 'x/ 3/3']);
+    expect(shown((path) => path === '/a/')).toEqual([
+      '/a/ (3) 1/3',
+      '  b/ (2) 1/2',
+      '  c 2/2',
+      'plain 2/3',
+      'x/ 3/3',
+    ]);
     expect(shown(() => false)).toEqual(['/a/ (3) 1/3', 'plain 2/3', 'x/ 3/3']);
   });
 
   it('keeps each key’s place in the list', () => {
-    expect(treeRows(names, () => true).flatMap(({ index }) => index ?? [])).toEqual([0, 1, 2, 3, 4]);
+    expect(treeRows(names, () => true).flatMap(({ index }) => index ?? [])).toEqual([
+      0, 1, 2, 3, 4,
+    ]);
     expect(listRows(names).map(({ name }) => name)).toEqual(names);
   });
 });
@@ -89,14 +117,31 @@ describe('a transaction', () => {
 
   it('is written as etcdctl reads it: three lists with an empty line after each', () => {
     expect(txnInput(txn)).toBe(
-      ['value("say \\"hi\\"") != "a\\\\b"', 'lease("k") = "0"', '', 'put k "two words"', 'get --prefix /a', '', ''].join('\n'),
+      [
+        'value("say \\"hi\\"") != "a\\\\b"',
+        'lease("k") = "0"',
+        '',
+        'put k "two words"',
+        'get --prefix /a',
+        '',
+        '',
+      ].join('\n'),
     );
     expect(txnLine('etcdctl txn', txn)).toMatch(/^etcdctl txn <<'EOF'\n[\s\S]*\nEOF$/);
   });
 
   const nested: Txn = {
     compares: [{ target: 'create', key: 'a/', relation: '>', operand: '0', prefix: true }],
-    success: [{ type: 'txn', txn: { compares: [], success: [{ type: 'put', key: 'it’s', value: "'x'", prefix: false }], failure: [] } }],
+    success: [
+      {
+        type: 'txn',
+        txn: {
+          compares: [],
+          success: [{ type: 'put', key: 'it’s', value: "'x'", prefix: false }],
+          failure: [],
+        },
+      },
+    ],
     failure: [{ type: 'del', key: '', value: '', prefix: true }],
   };
 
@@ -104,11 +149,29 @@ describe('a transaction', () => {
     expect(needsGateway(txn)).toBe(false);
     expect(needsGateway(nested)).toBe(true);
     expect(txnJson(nested)).toEqual({
-      compare: [{ target: 'CREATE', result: 'GREATER', key: 'YS8=', range_end: 'YTA=', create_revision: '0' }],
-      success: [{ request_txn: { compare: [], success: [{ request_put: { key: 'aXTigJlz', value: 'J3gn' } }], failure: [] } }],
+      compare: [
+        {
+          target: 'CREATE',
+          result: 'GREATER',
+          key: 'YS8=',
+          range_end: 'YTA=',
+          create_revision: '0',
+        },
+      ],
+      success: [
+        {
+          request_txn: {
+            compare: [],
+            success: [{ request_put: { key: 'aXTigJlz', value: 'J3gn' } }],
+            failure: [],
+          },
+        },
+      ],
       failure: [{ request_delete_range: { key: 'AA==', range_end: 'AA==' } }],
     });
-    expect(gatewayLine('http://127.0.0.1:2379/', nested)).toMatch(/^curl -s http:\/\/127\.0\.0\.1:2379\/v3\/kv\/txn -d '\{[^']*\}'$/);
+    expect(gatewayLine('http://127.0.0.1:2379/', nested)).toMatch(
+      /^curl -s http:\/\/127\.0\.0\.1:2379\/v3\/kv\/txn -d '\{[^']*\}'$/,
+    );
   });
 
   it('is answered by the gateway in JSON, which is shown as etcdctl would print it', () => {
@@ -121,9 +184,17 @@ describe('a transaction', () => {
         { response_delete_range: { deleted: '2' } },
       ],
     };
-    expect(parseGatewayTxn(JSON.stringify(answer))).toEqual({ branch: 'success', text: 'FAILURE\n\nOK\n\na\nb\n\n2' });
-    expect(parseGatewayTxn(JSON.stringify({ header: {} }))).toEqual({ branch: 'failure', text: '' });
-    expect(parseGatewayTxn('{"error":"etcdserver: duplicate key given in txn request","code":3}')).toBeUndefined();
+    expect(parseGatewayTxn(JSON.stringify(answer))).toEqual({
+      branch: 'success',
+      text: 'FAILURE\n\nOK\n\na\nb\n\n2',
+    });
+    expect(parseGatewayTxn(JSON.stringify({ header: {} }))).toEqual({
+      branch: 'failure',
+      text: '',
+    });
+    expect(
+      parseGatewayTxn('{"error":"etcdserver: duplicate key given in txn request","code":3}'),
+    ).toBeUndefined();
     expect(parseGatewayTxn('curl: (7) Failed to connect')).toBeUndefined();
   });
 
@@ -136,16 +207,22 @@ describe('a transaction', () => {
 
 describe('formatted JSON', () => {
   it('keeps large integers, trailing zeros, escapes and duplicate keys', () => {
-    expect(prettyJson(utf8('{"id":7587869165435862017,"price":1.10,"a":"\\u00e9, {","a":[ ]}'))).toBe(
-      '{\n  "id": 7587869165435862017,\n  "price": 1.10,\n  "a": "\\u00e9, {",\n  "a": []\n}',
-    );
+    expect(
+      prettyJson(utf8('{"id":7587869165435862017,"price":1.10,"a":"\\u00e9, {","a":[ ]}')),
+    ).toBe('{\n  "id": 7587869165435862017,\n  "price": 1.10,\n  "a": "\\u00e9, {",\n  "a": []\n}');
   });
 
   it('has the layout of JSON.stringify', () => {
     fc.assert(
-      fc.property(fc.array(fc.jsonValue({ stringUnit: 'grapheme-ascii' })), fc.constantFrom('', '\t'), (value, indent) => {
-        expect(prettyJson(utf8(JSON.stringify(value, undefined, indent)))).toBe(JSON.stringify(value, undefined, 2));
-      }),
+      fc.property(
+        fc.array(fc.jsonValue({ stringUnit: 'grapheme-ascii' })),
+        fc.constantFrom('', '\t'),
+        (value, indent) => {
+          expect(prettyJson(utf8(JSON.stringify(value, undefined, indent)))).toBe(
+            JSON.stringify(value, undefined, 2),
+          );
+        },
+      ),
     );
   });
 });

@@ -1,7 +1,18 @@
 import type { DataFlags } from '#protocol/data/data.ts';
 
 /** The data views, in the order of their buttons. */
-export const DATA_VIEWS = ['keys', 'revisions', 'watchers', 'leases', 'txn', 'members', 'storage', 'load', 'users', 'v2'] as const;
+export const DATA_VIEWS = [
+  'keys',
+  'revisions',
+  'watchers',
+  'leases',
+  'txn',
+  'members',
+  'storage',
+  'load',
+  'users',
+  'v2',
+] as const;
 export type DataView = (typeof DATA_VIEWS)[number];
 
 /** What a view has nothing to show without. */

@@ -193,7 +193,11 @@ export interface AuthQuery {
 
 export interface RoleView {
   readonly name: string;
-  readonly permissions: readonly { readonly kind: 'read' | 'write' | 'readwrite'; readonly key: Bytes; readonly rangeEnd: Bytes }[];
+  readonly permissions: readonly {
+    readonly kind: 'read' | 'write' | 'readwrite';
+    readonly key: Bytes;
+    readonly rangeEnd: Bytes;
+  }[];
 }
 
 export interface AuthAnswer extends Answered {
@@ -310,10 +314,23 @@ export interface TrafficAnswer extends Answered {
   readonly total: TrafficBucket;
   /** What could not be sent in time because too much was under way. */
   readonly skipped: number;
-  readonly kinds: readonly { readonly kind: string; readonly ok: number; readonly failed: number; readonly unknown: number }[];
+  readonly kinds: readonly {
+    readonly kind: string;
+    readonly ok: number;
+    readonly failed: number;
+    readonly unknown: number;
+  }[];
 }
 
-export type DataQuery = RangeQuery | ChangesQuery | WatchersQuery | LeasesQuery | AuthQuery | V2Query | ClusterQuery | TrafficQuery;
+export type DataQuery =
+  | RangeQuery
+  | ChangesQuery
+  | WatchersQuery
+  | LeasesQuery
+  | AuthQuery
+  | V2Query
+  | ClusterQuery
+  | TrafficQuery;
 
 export type DataAnswer =
   | RangeAnswer

@@ -10,11 +10,17 @@ type Etcdctl = (...words: readonly string[]) => string;
 const DASH = 0x2d;
 
 /** Returns a Go string literal without any character that a here-document would expand. */
-const goLiteral = (bytes: Bytes): string => `"${textOfBytes(bytes).replace(/[^\w ./:=,-]+/g, hexEscapes)}"`;
+const goLiteral = (bytes: Bytes): string =>
+  `"${textOfBytes(bytes).replace(/[^\w ./:=,-]+/g, hexEscapes)}"`;
 
-function commandLine(etcdctl: Etcdctl, command: readonly string[], operands: readonly Bytes[]): string {
+function commandLine(
+  etcdctl: Etcdctl,
+  command: readonly string[],
+  operands: readonly Bytes[],
+): string {
   const words = [...command, ...(operands.some((operand) => operand[0] === DASH) ? ['--'] : [])];
-  if (!operands.some((operand) => operand.includes(0))) return etcdctl(...words, ...operands.map(shellWord));
+  if (!operands.some((operand) => operand.includes(0)))
+    return etcdctl(...words, ...operands.map(shellWord));
   // An argument ends at its first NUL, so it would name a different key. `etcdctl txn` reads escapes from its input.
   const delimiter = command.some((word) => word.includes('$')) ? 'EOF' : "'EOF'";
   return `${etcdctl('txn')} <<${delimiter}\n\n${[...words, ...operands.map(goLiteral)].join(' ')}\n\n\nEOF`;
@@ -24,7 +30,8 @@ function commandLine(etcdctl: Etcdctl, command: readonly string[], operands: rea
 export const putLine = (etcdctl: Etcdctl, key: Bytes, value: Bytes, lease = ''): string =>
   commandLine(etcdctl, lease === '' ? ['put'] : ['put', `--lease=${lease}`], [key, value]);
 
-export const deleteLine = (etcdctl: Etcdctl, key: Bytes): string => commandLine(etcdctl, ['del'], [key]);
+export const deleteLine = (etcdctl: Etcdctl, key: Bytes): string =>
+  commandLine(etcdctl, ['del'], [key]);
 
 /** `watch` runs the words after `--` as a command, so keys that cannot be plain arguments take other routes. */
 export function watchLine(etcdctl: Etcdctl, key: Bytes, flags: readonly string[]): string {
@@ -33,5 +40,7 @@ export function watchLine(etcdctl: Etcdctl, key: Bytes, flags: readonly string[]
     // `cat` keeps the input open, because an interactive watch exits when its input ends.
     return `{ printf '%s\\n' '${request}'; cat; } | ${etcdctl('watch', '-i')}`;
   }
-  return key[0] === DASH ? `ETCDCTL_WATCH_KEY=${shellWord(key)} ${etcdctl('watch', ...flags)}` : etcdctl('watch', ...flags, shellWord(key));
+  return key[0] === DASH
+    ? `ETCDCTL_WATCH_KEY=${shellWord(key)} ${etcdctl('watch', ...flags)}`
+    : etcdctl('watch', ...flags, shellWord(key));
 }

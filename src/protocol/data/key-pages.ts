@@ -28,13 +28,30 @@ export interface KeyPage extends RangeAnswer {
  * Reads the page of `query.limit` keys that starts at `query.key`.
  * @param known the previous result for the same page
  */
-export async function readPage(ask: AskRange, query: RangeQuery, known?: KeyPage): Promise<KeyPage> {
+export async function readPage(
+  ask: AskRange,
+  query: RangeQuery,
+  known?: KeyPage,
+): Promise<KeyPage> {
   const bound = known !== undefined && known.count > RECOUNTED_MAX ? known.next : undefined;
-  const answer = await ask({ ...query, rangeEnd: bound ?? query.rangeEnd, limit: query.limit + 1, keysOnly: true });
+  const answer = await ask({
+    ...query,
+    rangeEnd: bound ?? query.rangeEnd,
+    limit: query.limit + 1,
+    keysOnly: true,
+  });
   // A source may return fewer keys than requested, so the count decides whether more follow.
-  const size = Math.min(query.limit, answer.count > answer.keys.length ? answer.keys.length - 1 : Infinity);
+  const size = Math.min(
+    query.limit,
+    answer.count > answer.keys.length ? answer.keys.length - 1 : Infinity,
+  );
   const readAt = query.revision || answer.revision;
-  const page = { ...answer, readAt, keys: answer.keys.slice(0, size), next: answer.keys[size]?.key ?? bound };
+  const page = {
+    ...answer,
+    readAt,
+    keys: answer.keys.slice(0, size),
+    next: answer.keys[size]?.key ?? bound,
+  };
   if (known === undefined || bound === undefined) return { ...page, countedAt: readAt };
   return { ...page, count: known.count, countedAt: known.countedAt, readable: known.readable };
 }
@@ -49,7 +66,13 @@ export interface KeyScan {
   readonly error: string | undefined;
 }
 
-export const newScan = (from: Bytes): KeyScan => ({ matches: [], scanned: 0, remaining: 0, next: from, error: undefined });
+export const newScan = (from: Bytes): KeyScan => ({
+  matches: [],
+  scanned: 0,
+  remaining: 0,
+  next: from,
+  error: undefined,
+});
 
 /** Scans the next batch of keys at the newest revision, so that a compaction cannot invalidate a paused scan. */
 export async function scanBatch(
@@ -69,5 +92,11 @@ export async function scanBatch(
   });
   if (error !== undefined) return { ...scan, error };
   const matches = [...scan.matches, ...keys.filter(({ key }) => includesBytes(key, part))];
-  return { matches, scanned: scan.scanned + keys.length, remaining: count - keys.length, next, error };
+  return {
+    matches,
+    scanned: scan.scanned + keys.length,
+    remaining: count - keys.length,
+    next,
+    error,
+  };
 }

@@ -24,7 +24,11 @@ describe('intersectRanges', () => {
 
 describe('a typed prefix', () => {
   it('may contain escaped bytes', () => {
-    expect([...typedBytes(String.raw`é\xff\\x00\q`)]).toEqual([...utf8('é'), 0xff, ...utf8(String.raw`\x00\q`)]);
+    expect([...typedBytes(String.raw`é\xff\\x00\q`)]).toEqual([
+      ...utf8('é'),
+      0xff,
+      ...utf8(String.raw`\x00\q`),
+    ]);
   });
 
   it('selects the right range when it ends in 0xff', () => {

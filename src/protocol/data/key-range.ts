@@ -9,13 +9,20 @@ const SLASH = 0x2f;
 export const isOpenEnd = (end: Bytes): boolean => end.length === 1 && end[0] === 0;
 /** Returns the smallest key that is greater than `key`. */
 export const keyAfter = (key: Bytes): Bytes => concatBytes([key, ZERO]);
-export const prefixRange = (prefix: Bytes): KeyRange => ({ key: prefix.length === 0 ? ZERO : prefix, rangeEnd: prefixEnd(prefix) });
+export const prefixRange = (prefix: Bytes): KeyRange => ({
+  key: prefix.length === 0 ? ZERO : prefix,
+  rangeEnd: prefixEnd(prefix),
+});
 
-const endOf = ({ key, rangeEnd }: KeyRange): Bytes => (rangeEnd.length === 0 ? keyAfter(key) : rangeEnd);
+const endOf = ({ key, rangeEnd }: KeyRange): Bytes =>
+  rangeEnd.length === 0 ? keyAfter(key) : rangeEnd;
 const isBefore = (key: Bytes, end: Bytes): boolean => isOpenEnd(end) || compareBytes(key, end) < 0;
 
 /** Returns the parts of `wanted` that `allowed` covers, in order and without overlaps. */
-export function intersectRanges(wanted: KeyRange, allowed: readonly KeyRange[]): readonly KeyRange[] {
+export function intersectRanges(
+  wanted: KeyRange,
+  allowed: readonly KeyRange[],
+): readonly KeyRange[] {
   const parts: KeyRange[] = [];
   const limit = endOf(wanted);
   let from = wanted.key;
@@ -33,7 +40,9 @@ export function intersectRanges(wanted: KeyRange, allowed: readonly KeyRange[]):
 
 /** Returns the folders that contain a key, outermost first. A leading slash belongs to the first name. */
 export const foldersOf = (key: Bytes): readonly Bytes[] =>
-  Array.from(key.subarray(0, -1)).flatMap((byte, at) => (byte === SLASH && at > 0 ? [key.slice(0, at + 1)] : []));
+  Array.from(key.subarray(0, -1)).flatMap((byte, at) =>
+    byte === SLASH && at > 0 ? [key.slice(0, at + 1)] : [],
+  );
 
 /** Encodes typed text as UTF-8, in which `\xNN` stands for one byte and `\\` for a backslash. */
 export const typedBytes = (text: string): Bytes =>
@@ -45,6 +54,7 @@ export const typedBytes = (text: string): Bytes =>
   );
 
 export function includesBytes(bytes: Bytes, part: Bytes): boolean {
-  for (let at = 0; at + part.length <= bytes.length; at++) if (part.every((byte, i) => bytes[at + i] === byte)) return true;
+  for (let at = 0; at + part.length <= bytes.length; at++)
+    if (part.every((byte, i) => bytes[at + i] === byte)) return true;
   return false;
 }

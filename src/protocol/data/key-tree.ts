@@ -45,14 +45,22 @@ export function listRows(names: readonly string[]): readonly KeyRow[] {
  * @param isOpen says whether the folder with this path (including its `/`) is expanded
  * @param edges names at which the list was cut off from its neighboring pages
  */
-export function treeRows(names: readonly string[], isOpen: (path: string) => boolean, edges: readonly string[] = []): readonly KeyRow[] {
+export function treeRows(
+  names: readonly string[],
+  isOpen: (path: string) => boolean,
+  edges: readonly string[] = [],
+): readonly KeyRow[] {
   const root = newFolder();
   names.forEach((name, index) => {
     let folder = root;
     folder.count++;
     let from = 0;
     // A leading slash belongs to the first name.
-    for (let at = name.indexOf('/', 1); at !== -1 && at < name.length - 1; at = name.indexOf('/', at + 1)) {
+    for (
+      let at = name.indexOf('/', 1);
+      at !== -1 && at < name.length - 1;
+      at = name.indexOf('/', at + 1)
+    ) {
       const part = name.slice(from, at + 1);
       const known = folder.folders.get(part) ?? newFolder();
       folder.folders.set(part, known);
@@ -70,11 +78,31 @@ export function treeRows(names: readonly string[], isOpen: (path: string) => boo
       const here = path + part;
       const open = isOpen(here);
       const isPartial = edges.some((name) => name.startsWith(here));
-      rows.push({ id: `f${here}`, name: part, level, index: undefined, count: inner.count, isPartial, open, place: ++place, siblings });
+      rows.push({
+        id: `f${here}`,
+        name: part,
+        level,
+        index: undefined,
+        count: inner.count,
+        isPartial,
+        open,
+        place: ++place,
+        siblings,
+      });
       if (open) walk(inner, here, level + 1);
     }
     for (const { name, index } of folder.keys)
-      rows.push({ id: `k${index}`, name, level, index, count: 1, isPartial: false, open: false, place: ++place, siblings });
+      rows.push({
+        id: `k${index}`,
+        name,
+        level,
+        index,
+        count: 1,
+        isPartial: false,
+        open: false,
+        place: ++place,
+        siblings,
+      });
   };
   walk(root, '', 1);
   return rows;

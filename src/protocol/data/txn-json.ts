@@ -8,9 +8,21 @@ import { base64, fromBase64 } from '#base/text/base64.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
-import type { Txn, TxnCompare, TxnOp, TxnRelation, TxnResult, TxnTarget } from '#protocol/data/txn-text.ts';
+import type {
+  Txn,
+  TxnCompare,
+  TxnOp,
+  TxnRelation,
+  TxnResult,
+  TxnTarget,
+} from '#protocol/data/txn-text.ts';
 
-const RESULTS: Readonly<Record<TxnRelation, string>> = { '=': 'EQUAL', '!=': 'NOT_EQUAL', '>': 'GREATER', '<': 'LESS' };
+const RESULTS: Readonly<Record<TxnRelation, string>> = {
+  '=': 'EQUAL',
+  '!=': 'NOT_EQUAL',
+  '>': 'GREATER',
+  '<': 'LESS',
+};
 const OPERANDS: Readonly<Record<TxnTarget, string>> = {
   value: 'value',
   version: 'version',
@@ -21,12 +33,16 @@ const OPERANDS: Readonly<Record<TxnTarget, string>> = {
 
 const text64 = (text: string): string => base64(utf8(text));
 const keys = (key: string, prefix: boolean): Readonly<Record<string, string>> =>
-  prefix ? { key: key === '' ? 'AA==' : text64(key), range_end: base64(prefixEnd(utf8(key))) } : { key: text64(key) };
+  prefix
+    ? { key: key === '' ? 'AA==' : text64(key), range_end: base64(prefixEnd(utf8(key))) }
+    : { key: text64(key) };
 
 /** A lease is written in hex, as etcdctl prints it; the gateway takes whole numbers as text. */
 function operandOf({ target, operand }: TxnCompare): string {
   if (target === 'value') return text64(operand);
-  return target === 'lease' && /^[0-9a-f]{1,16}$/i.test(operand) ? BigInt(`0x${operand}`).toString() : operand;
+  return target === 'lease' && /^[0-9a-f]{1,16}$/i.test(operand)
+    ? BigInt(`0x${operand}`).toString()
+    : operand;
 }
 
 const compareJson = (compare: TxnCompare): object => ({
@@ -51,12 +67,19 @@ function opJson(op: TxnOp): object {
 
 /** Etcd's TxnRequest as JSON. */
 export function txnJson(txn: Txn): object {
-  return { compare: txn.compares.map(compareJson), success: txn.success.map(opJson), failure: txn.failure.map(opJson) };
+  return {
+    compare: txn.compares.map(compareJson),
+    success: txn.success.map(opJson),
+    failure: txn.failure.map(opJson),
+  };
 }
 
 /** Etcdctl cannot say it. */
 export function needsGateway(txn: Txn): boolean {
-  return txn.compares.some(({ prefix }) => prefix === true) || [...txn.success, ...txn.failure].some(({ type }) => type === 'txn');
+  return (
+    txn.compares.some(({ prefix }) => prefix === true) ||
+    [...txn.success, ...txn.failure].some(({ type }) => type === 'txn')
+  );
 }
 
 /** @param url of the member's client port */
@@ -66,7 +89,8 @@ export function gatewayLine(url: string, txn: Txn): string {
 }
 
 type Json = Readonly<Record<string, unknown>>;
-const list = (value: unknown): readonly Json[] => (Array.isArray(value) ? value.filter(isRecord) : []);
+const list = (value: unknown): readonly Json[] =>
+  Array.isArray(value) ? value.filter(isRecord) : [];
 const NOTHING: Bytes = new Uint8Array(0);
 
 function shown(value: unknown): string {
@@ -75,9 +99,15 @@ function shown(value: unknown): string {
 }
 
 function responseLines(response: Json): readonly string[] {
-  const { response_put: put, response_range: range, response_delete_range: deleted, response_txn: nested } = response;
+  const {
+    response_put: put,
+    response_range: range,
+    response_delete_range: deleted,
+    response_txn: nested,
+  } = response;
   if (isRecord(put)) return ['OK'];
-  if (isRecord(range)) return list(range['kvs']).flatMap((kv) => [shown(kv['key']), shown(kv['value'])]);
+  if (isRecord(range))
+    return list(range['kvs']).flatMap((kv) => [shown(kv['key']), shown(kv['value'])]);
   if (isRecord(deleted)) return [typeof deleted['deleted'] === 'string' ? deleted['deleted'] : '0'];
   return isRecord(nested) ? txnLines(nested) : [];
 }
@@ -98,5 +128,8 @@ export function parseGatewayTxn(output: string): TxnResult | undefined {
   }
   if (!isRecord(json) || !isRecord(json['header'])) return undefined;
   const [, , ...lines] = txnLines(json);
-  return { branch: json['succeeded'] === true ? 'success' : 'failure', text: lines.join('\n').trim() };
+  return {
+    branch: json['succeeded'] === true ? 'success' : 'failure',
+    text: lines.join('\n').trim(),
+  };
 }

@@ -36,7 +36,8 @@ export interface Txn {
   readonly failure: readonly TxnOp[];
 }
 
-const word = (text: string): string => (/^[A-Za-z0-9_./:@%+=,][A-Za-z0-9_./:@%+=,-]*$/.test(text) ? text : goQuote(text));
+const word = (text: string): string =>
+  /^[A-Za-z0-9_./:@%+=,][A-Za-z0-9_./:@%+=,-]*$/.test(text) ? text : goQuote(text);
 
 const compareLine = ({ target, key, relation, operand }: TxnCompare): string =>
   `${target}(${goQuote(key)}) ${relation} ${goQuote(operand)}`;
@@ -49,16 +50,25 @@ function opLine({ type, key, value, prefix }: SimpleOp): string {
   return [type, ...flags, ...separator, ...operands.map(word)].join(' ');
 }
 
-const opLines = (ops: readonly TxnOp[]): readonly string[] => ops.flatMap((op) => (op.type === 'txn' ? [] : [opLine(op)]));
+const opLines = (ops: readonly TxnOp[]): readonly string[] =>
+  ops.flatMap((op) => (op.type === 'txn' ? [] : [opLine(op)]));
 
 /**
  * The three lists, with an empty line after each; what the language has no words for is left out (see `txn-json.ts`).
  */
 export const txnInput = (txn: Txn): string =>
-  [...txn.compares.map(compareLine), '', ...opLines(txn.success), '', ...opLines(txn.failure), ''].join('\n');
+  [
+    ...txn.compares.map(compareLine),
+    '',
+    ...opLines(txn.success),
+    '',
+    ...opLines(txn.failure),
+    '',
+  ].join('\n');
 
 /** One line for the shell: the input as a here-document. `etcdctl` stands for the program and its endpoints. */
-export const txnLine = (etcdctl: string, txn: Txn): string => `${etcdctl} <<'EOF'\n${txnInput(txn)}\nEOF`;
+export const txnLine = (etcdctl: string, txn: Txn): string =>
+  `${etcdctl} <<'EOF'\n${txnInput(txn)}\nEOF`;
 
 export interface TxnResult {
   readonly branch: 'success' | 'failure';

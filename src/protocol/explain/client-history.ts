@@ -5,7 +5,14 @@
 import type { ClientOperation } from '#protocol/explain/operations.ts';
 
 /** What a history is held against; the names are those of `npm run linearizable`. */
-export const HISTORY_MODELS = ['register', 'cas-register', 'multi-register', 'kv', 'mutex', 'etcd'] as const;
+export const HISTORY_MODELS = [
+  'register',
+  'cas-register',
+  'multi-register',
+  'kv',
+  'mutex',
+  'etcd',
+] as const;
 export type HistoryModel = (typeof HISTORY_MODELS)[number];
 
 /** What somebody says of a history. What is left out is guessed. */

@@ -4,7 +4,11 @@
  */
 
 import type { AskedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
-import type { MemberInspection, MemberLogLine, MemberLogQuery } from '#protocol/explain/member-inspection.ts';
+import type {
+  MemberInspection,
+  MemberLogLine,
+  MemberLogQuery,
+} from '#protocol/explain/member-inspection.ts';
 import type { Operations, OperationsQuery } from '#protocol/explain/operations.ts';
 import type { RequestLife, RequestSummary } from '#protocol/explain/request-life.ts';
 import type { Selection } from '#protocol/selection.ts';

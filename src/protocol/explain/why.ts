@@ -11,7 +11,15 @@ import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts'
  * Why one member hears nothing of another. `lost`: what was sent last did not get there; `missed`: it found nobody
  * running; `unknown`: the trace does not say.
  */
-export type SilenceReason = 'dead' | 'crashed' | 'frozen' | 'cut' | 'lost' | 'missed' | 'not-leading' | 'unknown';
+export type SilenceReason =
+  | 'dead'
+  | 'crashed'
+  | 'frozen'
+  | 'cut'
+  | 'lost'
+  | 'missed'
+  | 'not-leading'
+  | 'unknown';
 
 /** What keeps a voter's answer from a candidate; `unknown`: it has been asked. */
 export type BallotReason = Exclude<SilenceReason, 'not-leading'> | 'on-the-way' | 'not-asked';
@@ -44,7 +52,14 @@ export type WhyQuestion =
   | {
       readonly type: 'member';
       readonly member: string;
-      readonly state: MemberRole | 'stale-leader' | 'leaderless' | 'behind' | 'dead' | 'crashed' | 'frozen';
+      readonly state:
+        | MemberRole
+        | 'stale-leader'
+        | 'leaderless'
+        | 'behind'
+        | 'dead'
+        | 'crashed'
+        | 'frozen';
       readonly term: number;
       /** The leader that it follows. */
       readonly lead: string | undefined;
@@ -70,11 +85,21 @@ export type WhyQuestion =
       readonly state: 'travels' | 'arrived' | 'lost';
     }
   | { readonly type: 'event'; readonly item: FeedItem }
-  | { readonly type: 'link'; readonly from: string; readonly to: string; readonly state: 'cut' | 'changed' | 'whole' }
+  | {
+      readonly type: 'link';
+      readonly from: string;
+      readonly to: string;
+      readonly state: 'cut' | 'changed' | 'whole';
+    }
   | { readonly type: 'client'; readonly client: string }
   | { readonly type: 'key'; readonly key: string }
   | { readonly type: 'lease'; readonly lease: string }
-  | { readonly type: 'watch'; readonly client: string; readonly label: string; readonly state: 'open' | 'cancelled' }
+  | {
+      readonly type: 'watch';
+      readonly client: string;
+      readonly label: string;
+      readonly state: 'open' | 'cancelled';
+    }
   | { readonly type: 'term'; readonly term: number }
   /** It happened before what is remembered of the run. */
   | { readonly type: 'forgotten' };
@@ -93,21 +118,62 @@ export type WhyFact =
       readonly micros: number | undefined;
       readonly loss: 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' | undefined;
     }
-  | { readonly type: 'timed-out'; readonly member: string; readonly ticks: number; readonly micros: number; readonly skipped: boolean }
-  | { readonly type: 'asked-to-campaign'; readonly member: string; readonly by: 'visitor' | 'leader' }
-  | { readonly type: 'last-heard'; readonly member: string; readonly leader: string; readonly before: number }
+  | {
+      readonly type: 'timed-out';
+      readonly member: string;
+      readonly ticks: number;
+      readonly micros: number;
+      readonly skipped: boolean;
+    }
+  | {
+      readonly type: 'asked-to-campaign';
+      readonly member: string;
+      readonly by: 'visitor' | 'leader';
+    }
+  | {
+      readonly type: 'last-heard';
+      readonly member: string;
+      readonly leader: string;
+      readonly before: number;
+    }
   | { readonly type: 'never-heard'; readonly member: string }
-  | { readonly type: 'silent'; readonly member: string; readonly to: string; readonly reason: SilenceReason }
-  | { readonly type: 'pre-vote-won'; readonly member: string; readonly granted: number; readonly voters: number }
-  | { readonly type: 'ballot'; readonly voter: string; readonly candidate: string; readonly granted: boolean; readonly pre: boolean }
+  | {
+      readonly type: 'silent';
+      readonly member: string;
+      readonly to: string;
+      readonly reason: SilenceReason;
+    }
+  | {
+      readonly type: 'pre-vote-won';
+      readonly member: string;
+      readonly granted: number;
+      readonly voters: number;
+    }
+  | {
+      readonly type: 'ballot';
+      readonly voter: string;
+      readonly candidate: string;
+      readonly granted: boolean;
+      readonly pre: boolean;
+    }
   | {
       readonly type: 'no-ballot';
       readonly voter: string;
       readonly candidate: string;
       readonly reason: BallotReason;
     }
-  | { readonly type: 'majority'; readonly have: number; readonly needed: number; readonly of: number }
-  | { readonly type: 'voted-for'; readonly voter: string; readonly votedFor: string; readonly term: number }
+  | {
+      readonly type: 'majority';
+      readonly have: number;
+      readonly needed: number;
+      readonly of: number;
+    }
+  | {
+      readonly type: 'voted-for';
+      readonly voter: string;
+      readonly votedFor: string;
+      readonly term: number;
+    }
   | {
       readonly type: 'compared-logs';
       readonly voter: string;
@@ -116,7 +182,12 @@ export type WhyFact =
       readonly theirs: LogPosition;
       readonly behind: boolean;
     }
-  | { readonly type: 'in-lease'; readonly voter: string; readonly leader: string | undefined; readonly micros: number | undefined }
+  | {
+      readonly type: 'in-lease';
+      readonly voter: string;
+      readonly leader: string | undefined;
+      readonly micros: number | undefined;
+    }
   | { readonly type: 'older-term'; readonly from: string; readonly own: number }
   | {
       readonly type: 'newer-term';
@@ -133,9 +204,25 @@ export type WhyFact =
       readonly of: number;
     }
   | { readonly type: 'will-step-down'; readonly member: string; readonly micros: number }
-  | { readonly type: 'claims'; readonly member: string; readonly hears: readonly string[]; readonly term: number }
-  | { readonly type: 'follows'; readonly member: string; readonly leader: string; readonly term: number }
-  | { readonly type: 'holders'; readonly index: number; readonly holders: readonly string[]; readonly needed: number; readonly of: number }
+  | {
+      readonly type: 'claims';
+      readonly member: string;
+      readonly hears: readonly string[];
+      readonly term: number;
+    }
+  | {
+      readonly type: 'follows';
+      readonly member: string;
+      readonly leader: string;
+      readonly term: number;
+    }
+  | {
+      readonly type: 'holders';
+      readonly index: number;
+      readonly holders: readonly string[];
+      readonly needed: number;
+      readonly of: number;
+    }
   | {
       readonly type: 'missing-ack';
       readonly index: number;
@@ -144,9 +231,19 @@ export type WhyFact =
       readonly reason: MissingReason;
       readonly match: number;
     }
-  | { readonly type: 'own-term-rule'; readonly index: number; readonly entryTerm: number; readonly leaderTerm: number }
+  | {
+      readonly type: 'own-term-rule';
+      readonly index: number;
+      readonly entryTerm: number;
+      readonly leaderTerm: number;
+    }
   | { readonly type: 'covered-by-own-term'; readonly index: number; readonly term: number }
-  | { readonly type: 'other-leader'; readonly leader: string; readonly term: number; readonly index: number }
+  | {
+      readonly type: 'other-leader';
+      readonly leader: string;
+      readonly term: number;
+      readonly index: number;
+    }
   | {
       readonly type: 'will-be-replaced';
       readonly leader: string;
@@ -154,8 +251,18 @@ export type WhyFact =
       readonly ownTerm: number;
       readonly theirTerm: number | undefined;
     }
-  | { readonly type: 'not-told'; readonly member: string; readonly leader: string; readonly commit: number }
-  | { readonly type: 'not-applied'; readonly member: string; readonly index: number; readonly applied: number }
+  | {
+      readonly type: 'not-told';
+      readonly member: string;
+      readonly leader: string;
+      readonly commit: number;
+    }
+  | {
+      readonly type: 'not-applied';
+      readonly member: string;
+      readonly index: number;
+      readonly applied: number;
+    }
   | {
       readonly type: 'log-mismatch';
       readonly follower: string;
@@ -164,11 +271,32 @@ export type WhyFact =
       readonly leaderTerm: number;
       readonly ownTerm: number;
     }
-  | { readonly type: 'backs-up'; readonly leader: string; readonly follower: string; readonly to: number }
-  | { readonly type: 'conflict'; readonly member: string; readonly index: number; readonly ownTerm: number; readonly newTerm: number }
+  | {
+      readonly type: 'backs-up';
+      readonly leader: string;
+      readonly follower: string;
+      readonly to: number;
+    }
+  | {
+      readonly type: 'conflict';
+      readonly member: string;
+      readonly index: number;
+      readonly ownTerm: number;
+      readonly newTerm: number;
+    }
   | { readonly type: 'never-committed'; readonly index: number }
-  | { readonly type: 'told-commit'; readonly member: string; readonly leader: string; readonly index: number }
-  | { readonly type: 'needs-snapshot'; readonly member: string; readonly next: number; readonly first: number }
+  | {
+      readonly type: 'told-commit';
+      readonly member: string;
+      readonly leader: string;
+      readonly index: number;
+    }
+  | {
+      readonly type: 'needs-snapshot';
+      readonly member: string;
+      readonly next: number;
+      readonly first: number;
+    }
   | {
       readonly type: 'behind';
       readonly member: string;
@@ -185,7 +313,11 @@ export type WhyFact =
       readonly of: number;
     }
   /** The voters that run, by the sides of a cut, none of which has a majority. */
-  | { readonly type: 'split'; readonly sides: readonly (readonly string[])[]; readonly needed: number }
+  | {
+      readonly type: 'split';
+      readonly sides: readonly (readonly string[])[];
+      readonly needed: number;
+    }
   /** The voters that run on its side of a cut: too few, while another side has enough. */
   | {
       readonly type: 'minority-side';
@@ -198,25 +330,58 @@ export type WhyFact =
   | { readonly type: 'split-vote'; readonly term: number; readonly candidates: readonly string[] }
   | { readonly type: 'next-timeout'; readonly member: string; readonly micros: number }
   | { readonly type: 'blocked'; readonly from: string; readonly to: string }
-  | { readonly type: 'link-setting'; readonly from: string; readonly to: string; readonly setting: string }
+  | {
+      readonly type: 'link-setting';
+      readonly from: string;
+      readonly to: string;
+      readonly setting: string;
+    }
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }
   | { readonly type: 'dropped-by-visitor' }
   | { readonly type: 'inbox-full'; readonly member: string }
-  | { readonly type: 'endpoint-silent'; readonly member: string; readonly reason: Exclude<ProcessStatus, 'up'> }
+  | {
+      readonly type: 'endpoint-silent';
+      readonly member: string;
+      readonly reason: Exclude<ProcessStatus, 'up'>;
+    }
   | { readonly type: 'held-by-network'; readonly client: string; readonly member: string }
   | { readonly type: 'waits-for-leader'; readonly member: string }
   /**
    * It is up and has not published itself through the log yet: what its clients sent (`held` pieces) waits until then.
    */
-  | { readonly type: 'not-serving'; readonly member: string; readonly waitsFor: 'leader' | 'publishing'; readonly held: number }
-  | { readonly type: 'forwarded-to'; readonly member: string; readonly leader: string; readonly arrived: boolean }
-  | { readonly type: 'waits-for-read-index'; readonly member: string; readonly leader: string | undefined }
-  | { readonly type: 'waits-to-apply'; readonly member: string; readonly index: number; readonly applied: number }
+  | {
+      readonly type: 'not-serving';
+      readonly member: string;
+      readonly waitsFor: 'leader' | 'publishing';
+      readonly held: number;
+    }
+  | {
+      readonly type: 'forwarded-to';
+      readonly member: string;
+      readonly leader: string;
+      readonly arrived: boolean;
+    }
+  | {
+      readonly type: 'waits-for-read-index';
+      readonly member: string;
+      readonly leader: string | undefined;
+    }
+  | {
+      readonly type: 'waits-to-apply';
+      readonly member: string;
+      readonly index: number;
+      readonly applied: number;
+    }
   | { readonly type: 'answer-on-the-way'; readonly member: string; readonly client: string }
   | { readonly type: 'streams' }
   | { readonly type: 'error'; readonly text: string; readonly effect: 'none' | 'unknown' }
   | { readonly type: 'deadline'; readonly client: string }
-  | { readonly type: 'watch-from'; readonly member: string; readonly key: string; readonly revision: number }
+  | {
+      readonly type: 'watch-from';
+      readonly member: string;
+      readonly key: string;
+      readonly revision: number;
+    }
   | { readonly type: 'compacted'; readonly member: string; readonly revision: number }
   | { readonly type: 'closed-by-client'; readonly client: string }
   | { readonly type: 'server-refused'; readonly text: string }

@@ -23,7 +23,10 @@ const WHOSE = 'whose?';
 const MINE = 'mine';
 
 /** Where a scope's cluster is kept. */
-const folderOf = (scope: string): readonly string[] => [ROOT, scope === '' ? 'main' : `scope-${scope.replaceAll(/[^A-Za-z0-9_-]/g, '_')}`];
+const folderOf = (scope: string): readonly string[] => [
+  ROOT,
+  scope === '' ? 'main' : `scope-${scope.replaceAll(/[^A-Za-z0-9_-]/g, '_')}`,
+];
 
 const owned = new Set<string>();
 
@@ -65,11 +68,15 @@ async function openStorage(scope: string, ended: AbortSignal): Promise<Storage> 
     if (!(await takeLock(folder.join('/')))) return { type: 'second-tab' };
     return { type: 'owned', records: await openRecords(folder, ended) };
   } catch (error) {
-    return { type: 'refused', detail: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+    return {
+      type: 'refused',
+      detail: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
+    };
   }
 }
 
-const newWorker = (): WorkerPort => workerPort(new Worker(new URL('./node-worker.ts', import.meta.url), { type: 'module' }));
+const newWorker = (): WorkerPort =>
+  workerPort(new Worker(new URL('./node-worker.ts', import.meta.url), { type: 'module' }));
 
 /** What runs as soon as everybody else had a turn. A timer would take 4 ms for that. */
 const soon = new MessageChannel();
@@ -101,7 +108,10 @@ let shell: Shell | undefined;
 
 /** A third of the engine's code: the page shows a cluster before the browser has read it. */
 async function loadCommands(): Promise<void> {
-  const [loaded, { SHELL }] = await Promise.all([import('#sim/traffic/programs.ts'), import('#runtime/terminal/shell.ts')]);
+  const [loaded, { SHELL }] = await Promise.all([
+    import('#sim/traffic/programs.ts'),
+    import('#runtime/terminal/shell.ts'),
+  ]);
   Object.assign(programs, loaded.PROGRAMS);
   shell = SHELL;
 }

@@ -15,7 +15,10 @@ afterEach(() => {
 });
 
 /** An object behind a message channel, as one in a worker is. */
-function far(ended = new AbortController().signal): { readonly other: Other; readonly die: (reason: string) => void } {
+function far(ended = new AbortController().signal): {
+  readonly other: Other;
+  readonly die: (reason: string) => void;
+} {
   const { port1, port2 } = new MessageChannel();
   ports.push(port1, port2);
   const other: Other = {

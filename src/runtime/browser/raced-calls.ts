@@ -11,7 +11,11 @@ type Call = (...args: readonly unknown[]) => Promise<unknown>;
  * @param death rejects, and all that waits with it, when the other thread ends
  * @param ended from then on nothing is answered, refused or called back
  */
-export function rejectOnWorkerExit<T extends object>(remote: Remote<T>, death: Promise<never>, ended: AbortSignal): T {
+export function rejectOnWorkerExit<T extends object>(
+  remote: Remote<T>,
+  death: Promise<never>,
+  ended: AbortSignal,
+): T {
   const calls = remote as unknown as Readonly<Record<string, Call>>; // comlink's proxy takes any name as a call
   // Not Promise.race: `death` would keep every answer for as long as it is pending.
   const waiting = new Set<(error: unknown) => void>();
@@ -24,7 +28,9 @@ export function rejectOnWorkerExit<T extends object>(remote: Remote<T>, death: P
   /** A function stays here and is called from there. */
   const callable = (argument: unknown): unknown =>
     typeof argument === 'function'
-      ? proxy((...args: readonly unknown[]): unknown => (ended.aborted ? undefined : Reflect.apply(argument, undefined, args)))
+      ? proxy((...args: readonly unknown[]): unknown =>
+          ended.aborted ? undefined : Reflect.apply(argument, undefined, args),
+        )
       : argument;
   const raced =
     (name: string): Call =>

@@ -13,10 +13,15 @@ import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 const OFTEN = 80;
 
 /** It is exposed with the conductor: a name that both had would hide one of them. */
-type ControllerServices = { readonly [K in keyof SimController]?: never } & Readonly<Record<string, unknown>>;
+type ControllerServices = { readonly [K in keyof SimController]?: never } & Readonly<
+  Record<string, unknown>
+>;
 
 const replayer = {
-  findDecision: async (run: ReplayedRun, onProgress: (part: number) => void): Promise<DecidedAnswer> => {
+  findDecision: async (
+    run: ReplayedRun,
+    onProgress: (part: number) => void,
+  ): Promise<DecidedAnswer> => {
     const { answerDecided } = await import('#runtime/controller/decided.ts');
     let told = 0;
     return answerDecided(run, ({ done, of }) => {
@@ -36,5 +41,8 @@ onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
   present = new AbortController();
   present.signal.addEventListener('abort', () => port.close());
   // What cannot be loaded is heard of as of a worker that did not start.
-  expose(Object.assign(createController(browserEnvironment(present.signal), reportError), replayer), port);
+  expose(
+    Object.assign(createController(browserEnvironment(present.signal), reportError), replayer),
+    port,
+  );
 };

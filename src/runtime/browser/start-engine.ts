@@ -33,7 +33,9 @@ export function startEngine(): StartedEngine {
   }
 
   function start(): void {
-    const worker = new Worker(new URL('./simulation-worker.ts', import.meta.url), { type: 'module' });
+    const worker = new Worker(new URL('./simulation-worker.ts', import.meta.url), {
+      type: 'module',
+    });
     workers.push(worker);
     worker.onmessage = () => {
       endAllBut(worker);

@@ -13,7 +13,8 @@ const ANSWER_MILLIS = 5000;
  * WebKit neither finishes nor aborts a transaction whose worker ends just after `commit()`, and its database answers
  * nobody from then on. Nothing but the browser's name tells of that.
  */
-const hangsAfterCommit = (agent: string): boolean => agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
+const hangsAfterCommit = (agent: string): boolean =>
+  agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
 
 const opened = new Map<string, IDBPDatabase>();
 
@@ -25,7 +26,10 @@ async function openDatabase(name: string): Promise<IDBPDatabase> {
 
 function inTime<T>(answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('the database does not answer')), ANSWER_MILLIS);
+    const timer = setTimeout(
+      () => reject(new Error('the database does not answer')),
+      ANSWER_MILLIS,
+    );
     answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
@@ -52,7 +56,9 @@ export async function openRecords(folder: readonly string[], ended: AbortSignal)
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
       const { store, done } = transaction;
       for (const [key, bytes] of changes)
-        void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(() => undefined); // `done` says so too
+        void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
+          () => undefined,
+        ); // `done` says so too
       if (!endsWithTab) transaction.commit(); // from here on the browser finishes it without this tab
       await done;
     },
@@ -62,7 +68,8 @@ export async function openRecords(folder: readonly string[], ended: AbortSignal)
 }
 
 /** A part of a buffer would be stored with all of it. */
-const whole = (bytes: Bytes): Bytes => (bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice());
+const whole = (bytes: Bytes): Bytes =>
+  bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice();
 
 /** Removes what this tab keeps under a name; what another one keeps stays. */
 export async function removeRecords(folder: readonly string[]): Promise<void> {
@@ -84,7 +91,8 @@ async function openRoot(): Promise<FileSystemDirectoryHandle | undefined> {
   }
 }
 
-const isMissing = (error: unknown): boolean => error instanceof DOMException && error.name === 'NotFoundError';
+const isMissing = (error: unknown): boolean =>
+  error instanceof DOMException && error.name === 'NotFoundError';
 
 async function readFiles(path: readonly string[]): Promise<ReadonlyMap<string, Bytes>> {
   const files = new Map<string, Bytes>();
@@ -97,7 +105,8 @@ async function readFiles(path: readonly string[]): Promise<ReadonlyMap<string, B
   }
   if (folder === undefined) return files;
   for await (const handle of folder.values())
-    if (handle instanceof FileSystemFileHandle) files.set(handle.name, new Uint8Array(await (await handle.getFile()).arrayBuffer()));
+    if (handle instanceof FileSystemFileHandle)
+      files.set(handle.name, new Uint8Array(await (await handle.getFile()).arrayBuffer()));
   return files;
 }
 

@@ -33,7 +33,15 @@ function asked() {
   const wait = () => {
     for (const run of timers) run();
   };
-  return { worker, spawn, pool, controller, port, wait, next: () => pool(new AbortController().signal) };
+  return {
+    worker,
+    spawn,
+    pool,
+    controller,
+    port,
+    wait,
+    next: () => pool(new AbortController().signal),
+  };
 }
 
 describe('a worker that is given back', () => {
@@ -51,17 +59,20 @@ describe('a worker that is given back', () => {
     expect(spawn).toHaveBeenCalledTimes(2);
   });
 
-  it.each(['owes an answer', 'has failed', 'fails while it waits', 'is not wanted'])('ends if it %s', (what) => {
-    const { worker, spawn, port, wait, next } = asked();
-    if (what !== 'owes an answer') worker.answer(ASKED);
-    if (what === 'has failed') worker.fail('out of memory');
-    port.terminate();
-    if (what === 'fails while it waits') worker.fail('out of memory');
-    if (what === 'is not wanted') wait();
-    expect(worker.terminate).toHaveBeenCalledOnce();
-    next();
-    expect(spawn).toHaveBeenCalledTimes(2);
-  });
+  it.each(['owes an answer', 'has failed', 'fails while it waits', 'is not wanted'])(
+    'ends if it %s',
+    (what) => {
+      const { worker, spawn, port, wait, next } = asked();
+      if (what !== 'owes an answer') worker.answer(ASKED);
+      if (what === 'has failed') worker.fail('out of memory');
+      port.terminate();
+      if (what === 'fails while it waits') worker.fail('out of memory');
+      if (what === 'is not wanted') wait();
+      expect(worker.terminate).toHaveBeenCalledOnce();
+      next();
+      expect(spawn).toHaveBeenCalledTimes(2);
+    },
+  );
 });
 
 it('a conductor that has ended gets no worker', () => {

@@ -12,7 +12,10 @@ const IDLE_MILLIS = 3000;
  * A worker is kept only if it has not failed and owes no answer. An empty message makes it forget its member.
  * @returns what gives a worker, until that is terminated or `ended` is aborted
  */
-export function workerPool(spawn: () => WorkerPort, after: After): (ended: AbortSignal) => WorkerPort {
+export function workerPool(
+  spawn: () => WorkerPort,
+  after: After,
+): (ended: AbortSignal) => WorkerPort {
   /** With what cancels the end of each. */
   const idle = new Map<WorkerPort, () => void>();
 

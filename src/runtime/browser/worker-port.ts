@@ -14,7 +14,11 @@ export function workerPort(worker: Worker): WorkerPort {
   worker.onerror = (event) => {
     // Or it would become an error of the conductor's worker too.
     event.preventDefault();
-    tell(event.message === '' || event.message === undefined ? 'the worker could not be loaded' : event.message);
+    tell(
+      event.message === '' || event.message === undefined
+        ? 'the worker could not be loaded'
+        : event.message,
+    );
   };
   worker.onmessageerror = () => tell('a message could not be read');
   return {

@@ -43,7 +43,11 @@ export function branchControls(session: Session): BranchControls {
         await session.moveTo(run, undone.replica, (moved) => {
           left = travel.undone(run, moved, undone).id;
         });
-        session.updates.tell({ type: 'undone', left, line: simCommandLine(undone.last.command) ?? '' });
+        session.updates.tell({
+          type: 'undone',
+          left,
+          line: simCommandLine(undone.last.command) ?? '',
+        });
       }),
     bookmark: (at, name) => change(() => travel.branches.bookmark(at, name)),
     renameBookmark: (id, name) => change(() => travel.branches.changeBookmark(id, name)),

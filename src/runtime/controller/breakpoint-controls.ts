@@ -16,6 +16,7 @@ export function breakpointControls(session: Session): BreakpointControls {
       return answer;
     },
     removeBreakpoint: (id) => session.turn(() => void breakpoints.remove(id)),
-    enableBreakpoint: (id, enabled) => session.turn(async () => void (await breakpoints.enable(id, enabled))),
+    enableBreakpoint: (id, enabled) =>
+      session.turn(async () => void (await breakpoints.enable(id, enabled))),
   };
 }

@@ -20,7 +20,10 @@ async function withLeader(): Promise<Page> {
 describe('the conductor', () => {
   it('answers after the first picture what was asked before it, in order', async () => {
     const page = new Page(new FakeStorage());
-    const asked = [page.controller.execute('main', 'echo one'), page.controller.execute('main', 'echo two')];
+    const asked = [
+      page.controller.execute('main', 'echo one'),
+      page.controller.execute('main', 'echo two'),
+    ];
     await page.boot();
     await Promise.all(asked);
     await page.until(() => page.output().includes('two'), SECOND);
@@ -34,7 +37,9 @@ describe('the conductor', () => {
     await page.controller.execute('main', 'play kill leader');
     await page.until(() => page.leader !== undefined && page.leader !== old, 6 * SECOND);
     expect(page.frame.members.find((m) => m.name === old)).toMatchObject({ life: 'dead' });
-    expect(page.tape?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old)).toBe(true);
+    expect(page.tape?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old)).toBe(
+      true,
+    );
     expect(page.feed.some((f) => f.fact.type === 'killed' && f.member === old)).toBe(true);
   });
 
@@ -42,10 +47,20 @@ describe('the conductor', () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     expect(page.output()).toBe('OK\n');
-    await page.until(() => page.frame.members.every((m) => m.log.cells.some((c) => c.label === 'foo=bar' && c.applied)), 5 * SECOND);
-    expect(await page.keys('etcd-3')).toMatchObject([{ key: 'foo', value: 'bar', createRevision: 2, modRevision: 2, version: 1 }]);
+    await page.until(
+      () =>
+        page.frame.members.every((m) =>
+          m.log.cells.some((c) => c.label === 'foo=bar' && c.applied),
+        ),
+      5 * SECOND,
+    );
+    expect(await page.keys('etcd-3')).toMatchObject([
+      { key: 'foo', value: 'bar', createRevision: 2, modRevision: 2, version: 1 },
+    ]);
     const labels = page.feed.flatMap((f) =>
-      f.fact.type === 'request' || f.fact.type === 'appended' || f.fact.type === 'answered' ? [[f.fact.type, f.fact.label]] : [],
+      f.fact.type === 'request' || f.fact.type === 'appended' || f.fact.type === 'answered'
+        ? [[f.fact.type, f.fact.label]]
+        : [],
     );
     expect(labels).toEqual(
       expect.arrayContaining([
@@ -182,8 +197,12 @@ describe('the conductor', () => {
 
   it('shows how each property stands, red where a rule is broken on purpose, and again from a link to that run', async () => {
     const page = await boot();
-    await page.controller.execute('main', 'play new --nodes 3 --seed 6 --break forget-vote-on-restart');
-    const standing = (shown: Page, property: string) => shown.frame.safety.find((one) => one.property === property);
+    await page.controller.execute(
+      'main',
+      'play new --nodes 3 --seed 6 --break forget-vote-on-restart',
+    );
+    const standing = (shown: Page, property: string) =>
+      shown.frame.safety.find((one) => one.property === property);
     await page.until(() => standing(page, 'election-safety')?.state === 'holds', 10 * SECOND);
     expect(page.frame.safe).toBe(true);
     expect(standing(page, 'watch-ordered')?.state).toBe('unchecked');
@@ -198,8 +217,23 @@ describe('the conductor', () => {
     await page.run('etcdctl get foo --consistency=s');
     const { operations } = await page.controller.operations({ from: 0, to: Infinity });
     expect(operations).toEqual([
-      expect.objectContaining({ kind: 'put', key: 'foo', value: 'bar', outcome: 'ok', revision: 2, serializable: false, member: 'etcd-1' }),
-      expect.objectContaining({ kind: 'get', key: 'foo', value: 'bar', outcome: 'ok', revision: 2, serializable: true }),
+      expect.objectContaining({
+        kind: 'put',
+        key: 'foo',
+        value: 'bar',
+        outcome: 'ok',
+        revision: 2,
+        serializable: false,
+        member: 'etcd-1',
+      }),
+      expect.objectContaining({
+        kind: 'get',
+        key: 'foo',
+        value: 'bar',
+        outcome: 'ok',
+        revision: 2,
+        serializable: true,
+      }),
     ]);
     expect(operations[0]?.returnedAt).toBeLessThan(operations[1]?.invokedAt ?? 0);
   });
@@ -243,7 +277,9 @@ describe('the conductor', () => {
     await page.run(
       'play kill etcd-1 etcd-2 etcd-3; play run 3s; play start etcd-1; play freeze etcd-1; sleep 0.03; play thaw etcd-1; play script',
     );
-    const times = [...page.output().matchAll(/^@(\d+)us play (?:kill|start|thaw)/gm)].map(([, at]) => Number(at));
+    const times = [...page.output().matchAll(/^@(\d+)us play (?:kill|start|thaw)/gm)].map(
+      ([, at]) => Number(at),
+    );
     expect(times.map((at) => at - (times[0] ?? 0))).toEqual([0, 3_000_000, 3_030_001]);
   });
 
@@ -254,21 +290,28 @@ describe('the conductor', () => {
     expect(page.exits()).toEqual([130]);
   });
 
-  it.each(['fixed', 'fastest'] as const)('does not notice that workers die, at pace %s', async (type) => {
-    const page = await new Page(new FakeStorage(), { readingMicros: type === 'fastest' ? 150 : 0 }).boot();
-    await page.until(() => page.leader !== undefined, 8 * SECOND);
-    expect(page.tab.workers).toHaveLength(3);
-    await page.controller.setSpeed(type === 'fixed' ? { type, rate: 1 } : { type });
-    for (let i = 1; i <= 4; i++) {
-      for (const worker of page.tab.workers) worker.fail('RangeError: out of memory');
-      await page.run(`etcdctl put k${i} v; play run 300ms`, 20 * SECOND);
-    }
-    await page.controller.pause();
-    expect(page.output()).toBe('OK\n'.repeat(4));
-    expect(page.frame.members.every(({ life, revision }) => life === 'up' && revision === 5)).toBe(true);
-    expect(page.notices).toEqual([]);
-    expect(await page.isReproducible()).toBe(true);
-  });
+  it.each(['fixed', 'fastest'] as const)(
+    'does not notice that workers die, at pace %s',
+    async (type) => {
+      const page = await new Page(new FakeStorage(), {
+        readingMicros: type === 'fastest' ? 150 : 0,
+      }).boot();
+      await page.until(() => page.leader !== undefined, 8 * SECOND);
+      expect(page.tab.workers).toHaveLength(3);
+      await page.controller.setSpeed(type === 'fixed' ? { type, rate: 1 } : { type });
+      for (let i = 1; i <= 4; i++) {
+        for (const worker of page.tab.workers) worker.fail('RangeError: out of memory');
+        await page.run(`etcdctl put k${i} v; play run 300ms`, 20 * SECOND);
+      }
+      await page.controller.pause();
+      expect(page.output()).toBe('OK\n'.repeat(4));
+      expect(
+        page.frame.members.every(({ life, revision }) => life === 'up' && revision === 5),
+      ).toBe(true);
+      expect(page.notices).toEqual([]);
+      expect(await page.isReproducible()).toBe(true);
+    },
+  );
 });
 
 describe('after a reload', () => {
@@ -363,7 +406,9 @@ describe('links and storage', () => {
     await page.run('etcdctl put foo bar');
     await page.controller.pause();
     page.tab.close();
-    const visitor = await new Page(page.storage).boot(`#${runToFragment(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`);
+    const visitor = await new Page(page.storage).boot(
+      `#${runToFragment(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`,
+    );
     expect(visitor.frame.run).toMatchObject({ nodes: 5, seed: 99, storage: 'memory' });
     await visitor.controller.newRun({ nodes: 1 });
     expect(visitor.frame.run.storage).toBe('memory');
@@ -441,9 +486,16 @@ describe('a member that joins the cluster', () => {
     await page.run('etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680', 60 * SECOND);
     expect(page.frame.members).toHaveLength(3);
     await page.run('play start etcd-4', 60 * SECOND);
-    await page.run('play until "members = 4 on all and voters = 4 on all and leader" --within 10s', 60 * SECOND);
+    await page.run(
+      'play until "members = 4 on all and voters = 4 on all and leader" --within 10s',
+      60 * SECOND,
+    );
     expect(page.exits().at(-1)).toBe(0);
-    expect(page.frame.members.map((m) => [m.name, m.life, m.clientUrl])).toContainEqual(['etcd-4', 'up', 'http://127.0.0.1:2679']);
+    expect(page.frame.members.map((m) => [m.name, m.life, m.clientUrl])).toContainEqual([
+      'etcd-4',
+      'up',
+      'http://127.0.0.1:2679',
+    ]);
     const id = page.frame.members[3]?.id ?? '';
     const again = await page.reload();
     expect(again.notices).toMatchObject([{ type: 'restored' }]);

@@ -33,8 +33,14 @@ describe('when it was decided', () => {
     const asked = { type: 'leader', member: page.leader ?? '', term: 3 } as const;
     expect((await page.controller.replayed(asked, page.frame.now))?.base).toBeDefined();
     const answer = await ask(page, asked);
-    expect(answer.type === 'decided' && answer.steps[0]).toMatchObject({ commands: ['play kill leader'], from: 0, to: 1 });
-    expect(answer.type === 'decided' && answer.curves[0]?.points[0]?.at).toBeGreaterThan(60 * SECOND);
+    expect(answer.type === 'decided' && answer.steps[0]).toMatchObject({
+      commands: ['play kill leader'],
+      from: 0,
+      to: 1,
+    });
+    expect(answer.type === 'decided' && answer.curves[0]?.points[0]?.at).toBeGreaterThan(
+      60 * SECOND,
+    );
   });
 
   it('a request that failed: by its program, and not by the call', async () => {
@@ -44,11 +50,17 @@ describe('when it was decided', () => {
     const [request] = await page.controller.requests();
     expect(request?.label).toContain('put a');
     const answer = await ask(page, { type: 'request', id: request?.id ?? 0, label: '' });
-    expect(answer.type === 'decided' && answer.steps[0]).toMatchObject({ commands: ['play kill followers'], from: 0, to: 1 });
+    expect(answer.type === 'decided' && answer.steps[0]).toMatchObject({
+      commands: ['play kill followers'],
+      from: 0,
+      to: 1,
+    });
   });
 
   it('what is not remembered cannot be asked about', async () => {
     const page = await begin();
-    expect(await page.controller.replayed({ type: 'request', id: 5, label: '' }, 0)).toBeUndefined();
+    expect(
+      await page.controller.replayed({ type: 'request', id: 5, label: '' }, 0),
+    ).toBeUndefined();
   });
 });

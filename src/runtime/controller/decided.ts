@@ -9,7 +9,12 @@ import { nameOf, type ExplainContext } from '#runtime/explain/context.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { decodeRunSpec, encodeRunSpec } from '#sim/run/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import type { AskedOutcome, DecidedAnswer, ReplayedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
+import type {
+  AskedOutcome,
+  DecidedAnswer,
+  ReplayedOutcome,
+  ReplayedRun,
+} from '#protocol/explain/decided.ts';
 
 /**
  * Virtual µs before the outcome that are played again in a long run, and how long a run may be to be played from its
@@ -22,11 +27,22 @@ const SHORT = 40_000_000;
 export function replayedRun(
   asked: AskedOutcome,
   at: number,
-  { q, run, past, head }: { readonly q: ExplainContext; readonly run: LiveRun; readonly past: CheckpointCache; readonly head: number },
+  {
+    q,
+    run,
+    past,
+    head,
+  }: {
+    readonly q: ExplainContext;
+    readonly run: LiveRun;
+    readonly past: CheckpointCache;
+    readonly head: number;
+  },
 ): ReplayedRun | undefined {
   const outcome = asked.type === 'request' ? requestOutcome(q, asked.id) : asked;
   if (outcome === undefined) return undefined;
-  const base = past.floor === 0 && at <= SHORT ? undefined : past.nearest(Math.max(past.floor, at - REACH));
+  const base =
+    past.floor === 0 && at <= SHORT ? undefined : past.nearest(Math.max(past.floor, at - REACH));
   return {
     outcome,
     spec: encodeRunSpec(run.sim.spec()),
@@ -41,11 +57,16 @@ function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefi
   if (opened === undefined || !isTrace(opened, ['call-opened'])) return undefined;
   const { process, call } = opened.trace;
   const end = q.run.sim.core.exits.get(process);
-  return end !== undefined && end.code !== 0 ? { type: 'failed', process } : { type: 'refused', client: nameOf(q, opened.actor), call };
+  return end !== undefined && end.code !== 0
+    ? { type: 'failed', process }
+    : { type: 'refused', client: nameOf(q, opened.actor), call };
 }
 
 /** Finds the answer; takes seconds. @throws DecodeError if the run cannot be read */
-export function answerDecided({ outcome, spec, base, until }: ReplayedRun, told: (progress: Progress) => void): DecidedAnswer {
+export function answerDecided(
+  { outcome, spec, base, until }: ReplayedRun,
+  told: (progress: Progress) => void,
+): DecidedAnswer {
   const read = decodeRunSpec(spec);
   if (read.type === 'error') throw new Error(`${read.where} ${read.message}`);
   const run = { spec: read.spec, programs: PROGRAMS, base: base && decodeCheckpoint(base), until };

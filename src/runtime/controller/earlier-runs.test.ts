@@ -16,7 +16,8 @@ async function withKey(storage = new FakeStorage()): Promise<Page> {
   return page;
 }
 
-const mine = async (page: Page): Promise<readonly string[]> => (await page.keys('etcd-1')).map(({ key }) => key);
+const mine = async (page: Page): Promise<readonly string[]> =>
+  (await page.keys('etcd-1')).map(({ key }) => key);
 
 describe('what takes the place of the cluster', () => {
   it.each([
@@ -24,9 +25,17 @@ describe('what takes the place of the cluster', () => {
     ['play new', (page: Page) => page.controller.execute('main', 'play new --nodes 1 --seed 12')],
     [
       'play load',
-      (page: Page) => page.controller.execute('main', "printf 'play new --nodes 1 --seed 4\\nplay run 3s' > /tmp/a; play load /tmp/a"),
+      (page: Page) =>
+        page.controller.execute(
+          'main',
+          "printf 'play new --nodes 1 --seed 4\\nplay run 3s' > /tmp/a; play load /tmp/a",
+        ),
     ],
-    ['a scenario', async (page: Page) => void (await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? ''))],
+    [
+      'a scenario',
+      async (page: Page) =>
+        void (await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? '')),
+    ],
   ])('is undone like a command: %s', async (_name, replace) => {
     const page = await withKey();
     const { now, run, members } = page.frame;

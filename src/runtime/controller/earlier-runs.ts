@@ -39,7 +39,9 @@ interface Earlier {
 const FIRST: Place = { id: 0, given: [], instead: undefined };
 
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
-  a !== undefined && b !== undefined && equalBytes(encodePlain(a as unknown as Serializable), encodePlain(b as unknown as Serializable)); // commands are plain data without an index signature
+  a !== undefined &&
+  b !== undefined &&
+  equalBytes(encodePlain(a as unknown as Serializable), encodePlain(b as unknown as Serializable)); // commands are plain data without an index signature
 
 /** Mutable; owned by the session. */
 export class EarlierRuns {
@@ -84,7 +86,9 @@ export class EarlierRuns {
    */
   beneath(run: LiveRun): number | undefined {
     const { instead } = this.#place;
-    return this.#left.some(({ place }) => place.id === instead) && !this.isTouched(run) ? instead : undefined;
+    return this.#left.some(({ place }) => place.id === instead) && !this.isTouched(run)
+      ? instead
+      : undefined;
   }
 
   clear(): void {
@@ -97,14 +101,20 @@ export class EarlierRuns {
  * A run as it would be stored now, standing still. The world must be between instants.
  * @param origin of one that began on disks that were not empty
  */
-export async function storedNow(run: LiveRun, travel: TimeTravel, origin: StoredRun['origin']): Promise<StoredRun> {
+export async function storedNow(
+  run: LiveRun,
+  travel: TimeTravel,
+  origin: StoredRun['origin'],
+): Promise<StoredRun> {
   run.catchUp();
   const { played } = run;
   const checkpoint = played < 0 ? undefined : { at: played, ...(await run.checkpoint()) };
   // Time that passed since the last instant is none that the branch was played.
   const head = travel.whole.recordedHead < 0 ? Math.max(0, played) : travel.whole.recordedHead;
   const state = travel.save(run);
-  const branches = state.branches.map((branch) => (branch.id === state.current ? { ...branch, head } : branch));
+  const branches = state.branches.map((branch) =>
+    branch.id === state.current ? { ...branch, head } : branch,
+  );
   const spec = run.sim.spec();
   return {
     spec,
@@ -113,6 +123,9 @@ export async function storedNow(run: LiveRun, travel: TimeTravel, origin: Stored
     newest: checkpoint,
     origin,
     branches: { ...state, branches },
-    takeOver: spec.engine === ENGINE_VERSION ? undefined : { by: ENGINE_VERSION, from: travel.takenOverFrom, isPastLost: false },
+    takeOver:
+      spec.engine === ENGINE_VERSION
+        ? undefined
+        : { by: ENGINE_VERSION, from: travel.takenOverFrom, isPastLost: false },
   };
 }

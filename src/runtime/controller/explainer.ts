@@ -7,7 +7,10 @@ import type { Explainer } from '#protocol/explain/explainer.ts';
 
 export function explainer(session: Session): Explainer {
   /** @param otherwise the answer while there is no run */
-  const inquire = async <T>(otherwise: T, ask: (answers: Answers, q: ExplainContext) => T | Promise<T>): Promise<T> => {
+  const inquire = async <T>(
+    otherwise: T,
+    ask: (answers: Answers, q: ExplainContext) => T | Promise<T>,
+  ): Promise<T> => {
     const { answers } = await import('#runtime/explain/explain.ts');
     return session.ask(() => {
       const { run, travel } = session;
@@ -15,14 +18,22 @@ export function explainer(session: Session): Explainer {
         ? otherwise
         : ask(
             answers,
-            inquiryOf(travel.looking ?? run, travel.whole.windowOf(run), (at) => travel.recall(run, at)),
+            inquiryOf(travel.looking ?? run, travel.whole.windowOf(run), (at) =>
+              travel.recall(run, at),
+            ),
           );
     });
   };
 
   return {
-    why: (selection) => inquire({ question: { type: 'forgotten' }, reasons: [], chain: [] }, (answers, q) => answers.why(q, selection)),
-    related: (selection) => inquire({ causes: [], effects: [], entries: [], instants: [] }, (answers, q) => answers.related(q, selection)),
+    why: (selection) =>
+      inquire({ question: { type: 'forgotten' }, reasons: [], chain: [] }, (answers, q) =>
+        answers.why(q, selection),
+      ),
+    related: (selection) =>
+      inquire({ causes: [], effects: [], entries: [], instants: [] }, (answers, q) =>
+        answers.related(q, selection),
+      ),
     requests: () => inquire([], (answers, q) => answers.requests(q)),
     requestLife: (id) => inquire(undefined, (answers, q) => answers.life(q, id)),
     inspectMember: (member) => inquire(undefined, (answers, q) => answers.member(q, member)),
@@ -32,9 +43,15 @@ export function explainer(session: Session): Explainer {
       const { replayedRun } = await import('#runtime/controller/decided.ts');
       return inquire(undefined, (_, q) => {
         const { run, travel } = session;
-        return run && replayedRun(asked, at, { q, run, past: travel.past, head: travel.whole.headOf(run) });
+        return (
+          run &&
+          replayedRun(asked, at, { q, run, past: travel.past, head: travel.whole.headOf(run) })
+        );
       });
     },
-    operations: (query) => session.ask(() => session.shown?.safety.operations.operations(query) ?? { since: 0, operations: [] }),
+    operations: (query) =>
+      session.ask(
+        () => session.shown?.safety.operations.operations(query) ?? { since: 0, operations: [] },
+      ),
   };
 }

@@ -19,7 +19,14 @@ async function served() {
   /** On a connection of its own. @returns what has been answered so far */
   const post = async (target: string, body: string): Promise<() => string> => {
     const connection = ++connections;
-    const line = externalLine({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(body) });
+    const line = externalLine({
+      do: 'http',
+      call: 1,
+      method: 'POST',
+      target,
+      headers: [],
+      body: utf8(body),
+    });
     const about = { endpoint: '127.0.0.1:2379', agent: 'tool/1', address: '127.0.0.1:50000' };
     await page.controller.receiveExternal(
       textToTab([
@@ -29,7 +36,11 @@ async function served() {
     );
     return () =>
       told
-        .map((each) => (each.tell === 'call' && each.connection === connection && 'body' in each.event ? fromUtf8(each.event.body) : ''))
+        .map((each) =>
+          each.tell === 'call' && each.connection === connection && 'body' in each.event
+            ? fromUtf8(each.event.body)
+            : '',
+        )
         .join('');
   };
   return { page, told, post };
@@ -59,9 +70,13 @@ it('a restored run that has other client ports is kept, and served on the reques
   await page.until(() => told.length > 0, SECOND);
   expect(told[0]).toMatchObject({
     places: [{ port: PORT }, { port: PORT + 100 }],
-    addresses: expect.arrayContaining([{ url: 'http://127.0.0.1:22479', port: PORT + 100 }]) as unknown,
+    addresses: expect.arrayContaining([
+      { url: 'http://127.0.0.1:22479', port: PORT + 100 },
+    ]) as unknown,
   });
-  expect(JSON.parse((await page.controller.share()).file).options).toEqual(JSON.parse(file).options);
+  expect(JSON.parse((await page.controller.share()).file).options).toEqual(
+    JSON.parse(file).options,
+  );
   expect(page.leader).toBeDefined();
 });
 
@@ -118,7 +133,11 @@ it('what clients did plays again from the middle of a call, and those that are g
   const { now } = page.frame;
   await page.controller.seek(middle);
   await page.controller.play();
-  await page.until(() => page.frame.now > now && page.frame.clients.every(({ activity }) => activity === undefined), 10 * SECOND);
+  await page.until(
+    () =>
+      page.frame.now > now && page.frame.clients.every(({ activity }) => activity === undefined),
+    10 * SECOND,
+  );
   expect(await page.keys('etcd-1')).toHaveLength(1);
   expect(page.notices.map(({ type }) => type)).not.toContain('branched');
 });

@@ -164,7 +164,9 @@ class CarriedClients {
       this.#isWaitTold = true;
       void session.turn(() => session.updates.tell({ type: 'clients-wait' }));
     }
-    const silent = Array.from(this.#lines).flatMap(([connection, line]) => (line.isSilent(run.sim) ? [connection] : []));
+    const silent = Array.from(this.#lines).flatMap(([connection, line]) =>
+      line.isSilent(run.sim) ? [connection] : [],
+    );
     const requestBytesMax = run.sim.options.maxRequestBytes;
     const places = placesOf(run.sim, this.#clientPort);
     const addresses = addressesOf(run.sim, this.#clientPort);
@@ -194,11 +196,17 @@ class CarriedClients {
 
   /** Ending them is a command, which would leave what is recorded ahead: that plays first, unless somebody asks. */
   #endFormerClients({ sim, played }: LiveRun): void {
-    const isReplay = played < Math.max(this.#session.travel.whole.recordedHead, sim.spec().commands.at(-1)?.at ?? -1);
+    const isReplay =
+      played <
+      Math.max(this.#session.travel.whole.recordedHead, sim.spec().commands.at(-1)?.at ?? -1);
     if (isReplay && !this.#clients.hasAsked) return;
     this.#hasFormerClients = false;
-    const processes = Array.from(sim.core.clients.values()).flatMap((client) => [...client.processes.values()]);
-    this.#clients.abandon(processes.flatMap(({ name, argv }) => (argv[0] === EXTERNAL_PROGRAM ? [name] : [])));
+    const processes = Array.from(sim.core.clients.values()).flatMap((client) => [
+      ...client.processes.values(),
+    ]);
+    this.#clients.abandon(
+      processes.flatMap(({ name, argv }) => (argv[0] === EXTERNAL_PROGRAM ? [name] : [])),
+    );
   }
 
   /**
@@ -213,7 +221,8 @@ class CarriedClients {
       if (playback.pace.type === 'adaptive') playback.pace = { type: 'fixed', rate: 1 };
     } else if (this.#pacedAt !== undefined && now - this.#pacedAt > SPEED_REST_MICROS) {
       this.#pacedAt = undefined;
-      if (playback.pace.type === 'fixed' && playback.pace.rate === 1) playback.pace = { type: 'adaptive' };
+      if (playback.pace.type === 'fixed' && playback.pace.rate === 1)
+        playback.pace = { type: 'adaptive' };
     }
   }
 }

@@ -4,7 +4,8 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 
 const SECOND = 1_000_000;
-const open = (page: Page, file: Bytes | string) => page.controller.openFile('mine', typeof file === 'string' ? utf8(file) : file, 'main');
+const open = (page: Page, file: Bytes | string) =>
+  page.controller.openFile('mine', typeof file === 'string' ? utf8(file) : file, 'main');
 
 describe('a file that somebody brings', () => {
   it('takes the place of the cluster if it is a run or a scenario, and of anything else is told what it is', async () => {
@@ -13,18 +14,31 @@ describe('a file that somebody brings', () => {
     await page.run('etcdctl put a 1');
     const { generation } = page.frame.run;
     const jepsen = '{:type :invoke, :f :read, :value nil, :process 0}\n';
-    expect(await open(page, jepsen)).toEqual({ type: 'error', reason: { type: 'other', kind: 'history' } });
-    expect(await open(page, '')).toEqual({ type: 'error', reason: { type: 'problem', problem: { type: 'empty' } } });
-    expect(await open(page, 'Dear reader,\nthis is a letter.\n')).toMatchObject({
-      reason: { type: 'script', message: expect.stringMatching(/^mine:1: Dear reader,\n/) as string }, // a matcher in the place of a text
+    expect(await open(page, jepsen)).toEqual({
+      type: 'error',
+      reason: { type: 'other', kind: 'history' },
     });
-    expect(await open(page, (await page.controller.share()).file.replace('"start"', '"begin"'))).toMatchObject({ reason: { type: 'run' } });
+    expect(await open(page, '')).toEqual({
+      type: 'error',
+      reason: { type: 'problem', problem: { type: 'empty' } },
+    });
+    expect(await open(page, 'Dear reader,\nthis is a letter.\n')).toMatchObject({
+      reason: {
+        type: 'script',
+        message: expect.stringMatching(/^mine:1: Dear reader,\n/) as string,
+      }, // a matcher in the place of a text
+    });
+    expect(
+      await open(page, (await page.controller.share()).file.replace('"start"', '"begin"')),
+    ).toMatchObject({ reason: { type: 'run' } });
     await page.run(`printf 'a { b\\n' > /tmp/no; play load /tmp/no`);
     expect(page.exits().at(-1)).toBe(1);
     expect(page.frame.run.generation).toBe(generation);
     // The same reader stands behind `play load`: a script of Windows PowerShell.
     const script = '\ufeffplay new --nodes 1 --seed 5\r\necho hello\r\n';
-    const file = new Uint8Array(Uint16Array.from({ length: script.length }, (_, i) => script.charCodeAt(i)).buffer);
+    const file = new Uint8Array(
+      Uint16Array.from({ length: script.length }, (_, i) => script.charCodeAt(i)).buffer,
+    );
     expect(await open(page, file)).toEqual({ type: 'ok' });
     expect(page.frame.members).toHaveLength(1);
     expect(page.output()).toContain('$ echo hello\nhello\n');
@@ -32,7 +46,9 @@ describe('a file that somebody brings', () => {
 
   it('can be looked at as it is at the end of a scenario, before time has come there', async () => {
     const page = await new Page(new FakeStorage()).boot();
-    const script = utf8('play new --nodes 1 --seed 5\nplay until "leader" --within 10s\netcdctl put a 1\nplay run 1s\n');
+    const script = utf8(
+      'play new --nodes 1 --seed 5\nplay until "leader" --within 10s\netcdctl put a 1\nplay run 1s\n',
+    );
     const answer = await page.controller.openFile('mine', script, 'main', true);
     const end = answer.type === 'ok' ? (answer.end ?? 0) : 0;
     expect(end).toBeGreaterThan(SECOND);

@@ -16,7 +16,12 @@ export type ReadFile =
   | { readonly type: 'run'; readonly run: RunExport }
   | { readonly type: 'lesson'; readonly text: string }
   /** `printed`: what the terminal of a scenario showed. `end`: when its last line was done, virtual µs. */
-  | { readonly type: 'script'; readonly spec: RunSpec; readonly printed: string; readonly end: number }
+  | {
+      readonly type: 'script';
+      readonly spec: RunSpec;
+      readonly printed: string;
+      readonly end: number;
+    }
   | { readonly type: 'error'; readonly reason: OpenFileError };
 
 const failed = (reason: OpenFileError): ReadFile => ({ type: 'error', reason });
@@ -32,11 +37,15 @@ export function readGivenFile(name: string, file: Bytes, programs: ProgramRegist
       return given;
     case 'run': {
       const read = readGivenRun(given.text);
-      return read.type === 'ok' ? { type: 'run', run: read.run } : failed({ type: 'run', where: read.where, message: read.message });
+      return read.type === 'ok'
+        ? { type: 'run', run: read.run }
+        : failed({ type: 'run', where: read.where, message: read.message });
     }
     case 'script': {
       const loaded = loadScenario(name, given.text, programs);
-      return loaded.type === 'ok' ? { ...loaded, type: 'script' } : failed({ type: 'script', message: loaded.message });
+      return loaded.type === 'ok'
+        ? { ...loaded, type: 'script' }
+        : failed({ type: 'script', message: loaded.message });
     }
   }
 }

@@ -16,7 +16,10 @@ export type OpenSetup = { readonly environment: Environment } & Omit<
   'spec' | 'programs' | 'shell' | 'host' | 'store' | 'resumed'
 >;
 
-function liveRun({ environment, ...callbacks }: OpenSetup, own: Pick<LiveRunSetup, 'spec' | 'store' | 'resumed'>): LiveRun {
+function liveRun(
+  { environment, ...callbacks }: OpenSetup,
+  own: Pick<LiveRunSetup, 'spec' | 'store' | 'resumed'>,
+): LiveRun {
   return new LiveRun({
     ...callbacks,
     ...own,
@@ -54,9 +57,18 @@ export type ReopenResult =
  * answer, not an exception.
  * @param store undefined: nothing of it is kept
  */
-export async function reopenRun(setup: OpenSetup, stored: StoredRun, store: RunStore | undefined): Promise<ReopenResult> {
+export async function reopenRun(
+  setup: OpenSetup,
+  stored: StoredRun,
+  store: RunStore | undefined,
+): Promise<ReopenResult> {
   const { spec, present } = stored;
-  if (present.played < 0) return { type: 'open', run: openNewRun(setup, { ...spec, engine: ENGINE_VERSION }, store), takeOver: undefined };
+  if (present.played < 0)
+    return {
+      type: 'open',
+      run: openNewRun(setup, { ...spec, engine: ENGINE_VERSION }, store),
+      takeOver: undefined,
+    };
   const { programs, memberKind } = setup.environment;
   try {
     const { replayed, takeOver } =
@@ -73,9 +85,21 @@ export async function reopenRun(setup: OpenSetup, stored: StoredRun, store: RunS
 }
 
 /** The present run at the instant of a replica of it. */
-export async function moveTo(setup: OpenSetup, from: LiveRun, replica: LiveRun, store: RunStore | undefined): Promise<LiveRun> {
+export async function moveTo(
+  setup: OpenSetup,
+  from: LiveRun,
+  replica: LiveRun,
+  store: RunStore | undefined,
+): Promise<LiveRun> {
   const { checkpoint, view } = await replica.checkpoint();
-  const resumed = { world: checkpoint.world, played: replica.played, now: replica.playhead, paused: true, trace: [], ...viewOf(view) };
+  const resumed = {
+    world: checkpoint.world,
+    played: replica.played,
+    now: replica.playhead,
+    paused: true,
+    trace: [],
+    ...viewOf(view),
+  };
   const run = liveRun(setup, { spec: replica.sim.spec(), store, resumed });
   await restoreMembers(run, checkpoint.members);
   await from.host.dispose();

@@ -47,7 +47,12 @@ export class PageUpdates {
   #takeover: Update['takeover'];
   readonly #breakpoints: Breakpoints;
 
-  constructor(travel: TimeTravel, playback: Playback, breakpoints: Breakpoints, storage: () => Storage) {
+  constructor(
+    travel: TimeTravel,
+    playback: Playback,
+    breakpoints: Breakpoints,
+    storage: () => Storage,
+  ) {
     this.#travel = travel;
     this.#breakpoints = breakpoints;
     this.#playback = playback;
@@ -172,7 +177,8 @@ export class PageUpdates {
     const rate = running && !looking ? this.#playback.rate : 0;
     this.#toldRate = rate;
     const now = shown.playhead;
-    const until = rate === 0 ? now : Math.min(shown.sim.nextStepAt() ?? now, this.#playback.until ?? Infinity);
+    const until =
+      rate === 0 ? now : Math.min(shown.sim.nextStepAt() ?? now, this.#playback.until ?? Infinity);
     const storage = this.#storage();
     const facts = {
       generation: this.#generation,
@@ -191,6 +197,13 @@ export class PageUpdates {
       looking,
       since: this.#travel.past.floor,
     };
-    return buildFrame(shown.sim, facts, time, shown.flights.look(), shown.details, shown.safety.view());
+    return buildFrame(
+      shown.sim,
+      facts,
+      time,
+      shown.flights.look(),
+      shown.details,
+      shown.safety.view(),
+    );
   }
 }

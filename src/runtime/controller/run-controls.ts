@@ -19,7 +19,8 @@ async function openCopy(session: Session, text: string): Promise<OpenFileError |
   await Promise.all([
     session.replace(() => session.keeper.beginSpec(loaded.spec)),
     session.withRun(async (run) => {
-      while ((run.sim.nextStepAt() ?? Infinity) <= loaded.end && (await run.runNextStep())) await session.stops(run);
+      while ((run.sim.nextStepAt() ?? Infinity) <= loaded.end && (await run.runNextStep()))
+        await session.stops(run);
       run.keepPresent();
     }),
   ]);
@@ -30,7 +31,10 @@ export function runControls(session: Session): RunControls {
   const { environment, keeper } = session;
 
   const requireCommandsLead = (): void => {
-    if (keeper.isFromDisks) throw new Error('it began from the disks of an earlier run, and its commands alone do not lead to it');
+    if (keeper.isFromDisks)
+      throw new Error(
+        'it began from the disks of an earlier run, and its commands alone do not lead to it',
+      );
   };
 
   return {
@@ -44,10 +48,14 @@ export function runControls(session: Session): RunControls {
         const { run } = session;
         const spec = run?.sim.spec() ?? newRunSpec(1, optionsFromInput({}).options);
         const head = run && session.travel.whole.given(run);
-        const bookmarks = session.travel.branches.bookmarks.filter((each) => each.here).map(({ at, name }) => ({ at, name }));
+        const bookmarks = session.travel.branches.bookmarks
+          .filter((each) => each.here)
+          .map(({ at, name }) => ({ at, name }));
         // Before its first instant a run has no state yet.
         const hasState = run !== undefined && head !== undefined && run.played >= 0;
-        const state = hasState ? stateToText({ at: run.played, ...(await run.checkpoint()) }) : undefined;
+        const state = hasState
+          ? stateToText({ at: run.played, ...(await run.checkpoint()) })
+          : undefined;
         return shareRun(spec, { head, view, bookmarks, state });
       }),
     /** Made outside the turns: a long run takes seconds to play again, and the present goes on meanwhile. */
@@ -62,7 +70,9 @@ export function runControls(session: Session): RunControls {
       if (read.type === 'error' || read.type === 'lesson') return read;
       await session.replace(() => {
         if (read.type === 'run') return keeper.openGiven(read.run);
-        session.updates.tellEnded([{ type: 'output', terminal, stderr: false, text: read.printed }]);
+        session.updates.tellEnded([
+          { type: 'output', terminal, stderr: false, text: read.printed },
+        ]);
         const run = keeper.beginSpec(read.spec);
         if (toEnd) session.travel.whole.reaches(read.end);
         return run;

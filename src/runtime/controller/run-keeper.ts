@@ -21,7 +21,10 @@ import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import type { BootOptions, Notice } from '#protocol/controller.ts';
 
 /** What the runs tell, besides storage. */
-export type RunEvents = Pick<OpenSetup, 'onNewRun' | 'onBreak' | 'onRefused' | 'onAssertion' | 'onBranched' | 'head'>;
+export type RunEvents = Pick<
+  OpenSetup,
+  'onNewRun' | 'onBreak' | 'onRefused' | 'onAssertion' | 'onBranched' | 'head'
+>;
 
 /** A run that somebody gave away is about to begin. */
 export interface GivenEvents {
@@ -49,7 +52,12 @@ export class RunKeeper {
   /** The first checkpoint of a run that cannot be played from its beginning (stored-run.ts). */
   #origin: StoredRun['origin'];
 
-  constructor(environment: Environment, travel: TimeTravel, events: RunEvents & GivenEvents, notify: (notice: Notice) => void) {
+  constructor(
+    environment: Environment,
+    travel: TimeTravel,
+    events: RunEvents & GivenEvents,
+    notify: (notice: Notice) => void,
+  ) {
     this.#onGiven = events.onGiven;
     this.#travel = travel;
     this.#environment = environment;
@@ -85,7 +93,8 @@ export class RunKeeper {
       await this.#environment.loadCommands();
       return this.openGiven(linked.run);
     }
-    if (linked?.type === 'error') this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
+    if (linked?.type === 'error')
+      this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
     return this.#openStored();
   }
 
@@ -98,7 +107,8 @@ export class RunKeeper {
     if (given.head !== undefined) this.#travel.whole.reaches(given.head.at);
     for (const { at, name } of given.bookmarks ?? []) this.#travel.branches.bookmark(at, name);
     const made = given.spec.engine;
-    if (made !== ENGINE_VERSION) this.#notify({ type: 'other-engine', made, present: ENGINE_VERSION });
+    if (made !== ENGINE_VERSION)
+      this.#notify({ type: 'other-engine', made, present: ENGINE_VERSION });
     this.#onGiven(given);
     return openNewRun(this.#setup(), given.spec, undefined);
   }
@@ -114,7 +124,12 @@ export class RunKeeper {
     const { run, takeOver } = opened;
     this.#comeBack({ ...stored, checkpoint: takeOver?.from, takeOver });
     for (const { at, name } of given.bookmarks ?? []) this.#travel.branches.bookmark(at, name);
-    this.#notify({ type: 'other-engine', made: given.spec.engine, present: ENGINE_VERSION, isWhole: true });
+    this.#notify({
+      type: 'other-engine',
+      made: given.spec.engine,
+      present: ENGINE_VERSION,
+      isWhole: true,
+    });
     this.#onGiven({ ...given, head: undefined });
     return run;
   }
@@ -137,8 +152,14 @@ export class RunKeeper {
       const reopened = await reopenRun(this.#setup(), stored.run, this.#store);
       if (reopened.type === 'open') {
         const { run, takeOver } = reopened;
-        this.#comeBack(takeOver === undefined ? stored.run : { ...stored.run, checkpoint: takeOver.from, takeOver });
-        const older = takeOver && { older: takeOver.from === undefined ? ('played-again' as const) : ('goes-on' as const) };
+        this.#comeBack(
+          takeOver === undefined
+            ? stored.run
+            : { ...stored.run, checkpoint: takeOver.from, takeOver },
+        );
+        const older = takeOver && {
+          older: takeOver.from === undefined ? ('played-again' as const) : ('goes-on' as const),
+        };
         if (run.played >= 0) this.#notify({ type: 'restored', now: run.playhead, ...older });
         return run;
       }
@@ -164,7 +185,11 @@ export class RunKeeper {
     const [from, proof] = [this.#travel.takenOverFrom, this.#travel.takeProof()];
     if (proof === undefined) return false;
     const isPastLost = proof === 'other';
-    this.storeOf(run)?.takeOver({ by: ENGINE_VERSION, from: isPastLost ? from : undefined, isPastLost });
+    this.storeOf(run)?.takeOver({
+      by: ENGINE_VERSION,
+      from: isPastLost ? from : undefined,
+      isPastLost,
+    });
     return true;
   }
 

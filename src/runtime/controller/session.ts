@@ -76,19 +76,32 @@ export class Session {
     this.environment = environment;
     this.playback = new Playback(environment.now);
     this.#checkpoints = new Checkpoints(environment.now);
-    this.travel = new TimeTravel(environment, (detail) => this.#fail(new Error(detail), { fatal: false }));
+    this.travel = new TimeTravel(environment, (detail) =>
+      this.#fail(new Error(detail), { fatal: false }),
+    );
     const events: RunEvents & GivenEvents = {
       onGiven: (given) => void (this.#given = given),
       onBranched: (before) => this.#branch(before),
       head: () => this.travel.whole.recordedHead,
       onNewRun: (next) =>
-        void this.replace(() => (next.type === 'options' ? this.keeper.begin(next.options) : this.keeper.beginSpec(next.spec))),
+        void this.replace(() =>
+          next.type === 'options'
+            ? this.keeper.begin(next.options)
+            : this.keeper.beginSpec(next.spec),
+        ),
       onBreak: (action) => this.breakpoints.command(action),
       onRefused: () => undefined,
       onAssertion: (member, message) => this.#tellFailure(message, member, message),
     };
-    this.keeper = new RunKeeper(environment, this.travel, events, (notice) => this.updates.tell(notice));
-    this.updates = new PageUpdates(this.travel, this.playback, this.breakpoints, () => this.keeper.storage);
+    this.keeper = new RunKeeper(environment, this.travel, events, (notice) =>
+      this.updates.tell(notice),
+    );
+    this.updates = new PageUpdates(
+      this.travel,
+      this.playback,
+      this.breakpoints,
+      () => this.keeper.storage,
+    );
   }
 
   /** The present run; undefined before the first was opened, and between two. */
@@ -116,7 +129,10 @@ export class Session {
   }
 
   /** Opens the run to begin with, and plays from then on. */
-  async boot(options: BootOptions, onUpdate: (update: Update) => void | Promise<void>): Promise<void> {
+  async boot(
+    options: BootOptions,
+    onUpdate: (update: Update) => void | Promise<void>,
+  ): Promise<void> {
     this.updates.onUpdate = onUpdate;
     if (options.newcomer === true) this.playback.welcome();
     try {
@@ -179,9 +195,11 @@ export class Session {
       const run = await next();
       this.earlier.began(run.sim.spec().commands, left?.id);
       await this.#install(run);
-      for (const line of ahead?.lines ?? []) await run.terminals.execute(ahead?.terminal ?? '', line);
+      for (const line of ahead?.lines ?? [])
+        await run.terminals.execute(ahead?.terminal ?? '', line);
       run.keepCommands();
-      if (left?.touched === true) this.updates.tell({ type: 'replaced', left: left.id, back: false });
+      if (left?.touched === true)
+        this.updates.tell({ type: 'replaced', left: left.id, back: false });
     });
   }
 
@@ -241,7 +259,10 @@ export class Session {
     if (left !== undefined) this.earlier.began(spec.commands, left.id);
     await this.#install(run);
     const replica = await this.travel.ahead(run, at);
-    const moved = replica === undefined ? run : await this.moveTo(run, replica, (arrived) => this.travel.moved(replica, arrived));
+    const moved =
+      replica === undefined
+        ? run
+        : await this.moveTo(run, replica, (arrived) => this.travel.moved(replica, arrived));
     this.travel.whole.arrive(moved);
     this.#ofLesson = moved;
     return moved;
@@ -376,7 +397,10 @@ export class Session {
 
   #schedule(): void {
     const wait = this.#isRunning ? this.playback.restMillis : SLICE_MILLIS;
-    this.environment.after(wait, () => void this.#turns.take(() => this.#slice()).finally(() => this.#schedule()));
+    this.environment.after(
+      wait,
+      () => void this.#turns.take(() => this.#slice()).finally(() => this.#schedule()),
+    );
   }
 
   async #slice(): Promise<void> {
@@ -417,7 +441,11 @@ export class Session {
       if (this.travel.whole.arrive(run)) this.updates.tapeChanged();
       if (this.#branchesUnkept) this.keepBranches();
       this.#untold ||= played > 0 || this.updates.isLate || this.updates.wasToldOtherRate;
-      if (this.#untold && (!this.#isRunning || (mayDraw && (this.updates.isLate || this.playback.isPictureDue())))) await this.#push();
+      if (
+        this.#untold &&
+        (!this.#isRunning || (mayDraw && (this.updates.isLate || this.playback.isPictureDue())))
+      )
+        await this.#push();
     } catch (error) {
       this.#fail(error, { fatal: true });
       await this.#push();
@@ -440,15 +468,25 @@ export class Session {
 
   #fail(error: unknown, { fatal }: { readonly fatal: boolean }): void {
     const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-    this.#tellFailure(detail, undefined, error instanceof Error ? `${detail}\n${error.stack ?? ''}` : detail);
+    this.#tellFailure(
+      detail,
+      undefined,
+      error instanceof Error ? `${detail}\n${error.stack ?? ''}` : detail,
+    );
     if (!fatal) return;
     this.#failed = true;
     this.#playing = false;
   }
 
   #tellFailure(detail: string, member: string | undefined, trace: string): void {
-    const run = this.#run === undefined ? '' : runToFile({ ...this.#run.sim.spec(), engine: ENGINE_VERSION });
+    const run =
+      this.#run === undefined ? '' : runToFile({ ...this.#run.sim.spec(), engine: ENGINE_VERSION });
     const who = member === undefined ? '' : `${member}: `;
-    this.updates.tell({ type: 'engine-failed', member, detail, report: `${who}${trace}\n\n${run}` });
+    this.updates.tell({
+      type: 'engine-failed',
+      member,
+      detail,
+      report: `${who}${trace}\n\n${run}`,
+    });
   }
 }

@@ -41,7 +41,9 @@ export function terminalControls(session: Session): TerminalControls {
     complete: (terminal, line, cursor) =>
       session.ask(() => {
         const run = session.shown;
-        return run === undefined ? { from: cursor, words: [] } : completeLine(line, cursor, completionFacts(run, terminal));
+        return run === undefined
+          ? { from: cursor, words: [] }
+          : completeLine(line, cursor, completionFacts(run, terminal));
       }),
     /** One piece: the shell reads several lines as what they are. */
     cleanPaste: async (text) => {

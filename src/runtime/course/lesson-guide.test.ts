@@ -5,7 +5,8 @@ import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
-const textOf = (name: string): string => readFileSync(new URL(`../../../content/lessons/${name}.play`, import.meta.url), 'utf8');
+const textOf = (name: string): string =>
+  readFileSync(new URL(`../../../content/lessons/${name}.play`, import.meta.url), 'utf8');
 
 async function open(name: string, beat = 0): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
@@ -13,11 +14,15 @@ async function open(name: string, beat = 0): Promise<Page> {
   return page;
 }
 
-const stands = (page: Page) => page.until(() => page.lesson?.phase === 'standing' && !page.frame.playing, 120 * SECOND);
+const stands = (page: Page) =>
+  page.until(() => page.lesson?.phase === 'standing' && !page.frame.playing, 120 * SECOND);
 const next = async (page: Page, phase: string): Promise<void> => {
   const beat = page.lesson?.beat ?? 0;
   await page.controller.nextStep();
-  await page.until(() => page.lesson?.beat === beat + 1 && page.lesson.phase === phase, 120 * SECOND);
+  await page.until(
+    () => page.lesson?.beat === beat + 1 && page.lesson.phase === phase,
+    120 * SECOND,
+  );
 };
 
 describe('a lesson over the run of the page', () => {
@@ -36,10 +41,19 @@ describe('a lesson over the run of the page', () => {
     const { generation } = page.frame.run;
     await next(page, 'asking');
     expect(page.frame.playing).toBe(false);
-    expect(page.lesson?.answers.map(({ isTrue }) => isTrue)).toEqual([undefined, undefined, undefined]);
+    expect(page.lesson?.answers.map(({ isTrue }) => isTrue)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
     await page.controller.answerLesson('2');
     await stands(page);
-    expect(page.lesson).toMatchObject({ chosen: '2', right: '3', isAnew: false, idea: { en: expect.any(String) as string } });
+    expect(page.lesson).toMatchObject({
+      chosen: '2',
+      right: '3',
+      isAnew: false,
+      idea: { en: expect.any(String) as string },
+    });
     expect(page.lesson?.answers.map(({ isTrue }) => isTrue)).toEqual([false, false, true]);
     expect(page.frame.run.generation).toBe(generation);
     expect(page.leader).toBeDefined();
@@ -85,7 +99,9 @@ etcdctl put done 1
 play run 100ms`;
     const page = await new Page(new FakeStorage()).boot();
     expect(await page.controller.openLesson('', text, 0)).toEqual({ type: 'ok' });
-    await page.run('play kill all; play wipe all; play restart all; play until leader; etcdctl put done yes');
+    await page.run(
+      'play kill all; play wipe all; play restart all; play until leader; etcdctl put done yes',
+    );
     await page.until(() => (page.lesson?.lost.length ?? 0) > 0, 60 * SECOND);
     expect(page.lesson).toMatchObject({ phase: 'doing', lost: ['a'], ways: undefined });
     expect(await page.controller.openLesson('', text, 0)).toEqual({ type: 'ok' });
@@ -103,7 +119,9 @@ play run 100ms`;
     await page.controller.leaveLesson();
     await page.until(() => page.lesson === undefined && page.frame.playing, SECOND);
     const { generation } = page.frame.run;
-    expect(await page.controller.openLesson('', 'lesson: One\nplay new\nsee: Look\nplay kil leader', 0)).toMatchObject({
+    expect(
+      await page.controller.openLesson('', 'lesson: One\nplay new\nsee: Look\nplay kil leader', 0),
+    ).toMatchObject({
       type: 'error',
       line: 4,
     });

@@ -18,7 +18,8 @@ import type { TimedCommand } from '#sim/run/spec.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 
-const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
 
 /** Virtual µs that the answer to a learner's command may take: less than an election. */
 const ANSWER_MICROS = 500_000;
@@ -30,7 +31,8 @@ const ANSWER_MICROS = 500_000;
 const LOOK_MICROS = 100_000;
 const CATCH_UP_MICROS = 1_000_000;
 
-const linesOf = (commands: readonly TimedCommand[]): readonly string[] => commands.flatMap(({ command }) => simCommandLine(command) ?? []);
+const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
+  commands.flatMap(({ command }) => simCommandLine(command) ?? []);
 
 /** Mutable; one for each lesson that is opened, owned by the session. */
 export class LessonGuide implements Guide {
@@ -70,7 +72,11 @@ export class LessonGuide implements Guide {
   }
 
   get view(): LessonView {
-    return { ...viewOf(this.#name, this.#lesson, this.#played, this.#state, this.#isAnew), lost: this.#lost, ways: this.#ways };
+    return {
+      ...viewOf(this.#name, this.#lesson, this.#played, this.#state, this.#isAnew),
+      lost: this.#lost,
+      ways: this.#ways,
+    };
   }
 
   get #beat(): PlayedStep {
@@ -86,7 +92,10 @@ export class LessonGuide implements Guide {
     this.#done = [];
     this.#state = enter(this.#lesson, Math.min(Math.max(0, beat), this.#lesson.beats.length - 1));
     const { spec, before, from } = this.#beat;
-    this.#run = await this.#session.openAt({ ...spec, commands: spec.commands.slice(0, before) }, from);
+    this.#run = await this.#session.openAt(
+      { ...spec, commands: spec.commands.slice(0, before) },
+      from,
+    );
     await this.#enter();
   }
 
@@ -94,20 +103,27 @@ export class LessonGuide implements Guide {
   async #enter(): Promise<void> {
     const beat = this.#lesson.beats[this.#state.beat];
     const { playback } = this.#session;
-    playback.pace = beat?.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: beat.pace };
+    playback.pace =
+      beat?.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: beat.pace };
     this.#reachedAt = undefined;
     this.#lossAt = undefined;
     this.#lost = [];
     this.#ways = undefined;
     const run = this.#run;
-    const keys = beat?.type === 'do' && beat.keepsData && run !== undefined ? await keysOf(run) : undefined;
+    const keys =
+      beat?.type === 'do' && beat.keepsData && run !== undefined ? await keysOf(run) : undefined;
     this.#kept = keys && { keys, commands: run?.sim.commandCount ?? 0 };
     this.#goal =
       beat?.type === 'do'
-        ? new Condition({ predicate: beat.goal.predicate, since: 'last-look', violations: () => this.#run?.violations ?? [] })
+        ? new Condition({
+            predicate: beat.goal.predicate,
+            since: 'last-look',
+            violations: () => this.#run?.violations ?? [],
+          })
         : undefined;
     this.#session.handBack();
-    if (beat?.type === 'do' && beat.takes !== undefined && run !== undefined) Takeover.begin(this.#session, run, beat.takes);
+    if (beat?.type === 'do' && beat.takes !== undefined && run !== undefined)
+      Takeover.begin(this.#session, run, beat.takes);
     if (this.#state.phase === 'playing') await this.#play();
     else if (this.#state.phase === 'doing') this.#resume();
     this.#tell();
@@ -134,7 +150,13 @@ export class LessonGuide implements Guide {
   async passed(): Promise<void> {
     const { playback } = this.#session;
     const run = this.#run;
-    if (run === undefined || run !== this.#session.run || playback.until === undefined || run.playhead < playback.until) return;
+    if (
+      run === undefined ||
+      run !== this.#session.run ||
+      playback.until === undefined ||
+      run.playhead < playback.until
+    )
+      return;
     if ((run.sim.nextStepAt() ?? Infinity) <= playback.until) return;
     playback.until = undefined;
     this.#session.halt(run);
@@ -152,7 +174,8 @@ export class LessonGuide implements Guide {
     goal.played(run.actors);
     let look = goal.look(run.sim);
     for (; look.type === 'asks'; look = goal.look(run.sim))
-      for (const question of look.questions) goal.answer(question, await run.ask(question.actor, question.inspection));
+      for (const question of look.questions)
+        goal.answer(question, await run.ask(question.actor, question.inspection));
     if (!look.holds || !(await this.#isKept(run))) return false;
     this.#reachedAt = run.played;
     this.#state = stand(this.#state);
@@ -196,7 +219,11 @@ export class LessonGuide implements Guide {
   /** Whether the run is not where the lesson has it. */
   #hasStrayed(run: LiveRun): boolean {
     const { spec, to } = this.#beat;
-    return run !== this.#session.run || Math.floor(run.playhead) !== to || !isSame(run.sim.spec().commands, spec.commands);
+    return (
+      run !== this.#session.run ||
+      Math.floor(run.playhead) !== to ||
+      !isSame(run.sim.spec().commands, spec.commands)
+    );
   }
 
   /** What the learner did becomes part of the lesson. @returns whether it still holds then */
@@ -218,7 +245,9 @@ export class LessonGuide implements Guide {
   #isStillSo(played: PlayedLesson): boolean {
     return this.#lesson.beats.every((beat, i) => {
       if (beat.type !== 'predict' || beat.click !== undefined) return true;
-      const [now, model] = [played, this.#model].map(({ beats }) => beats[i]?.choices.findIndex(({ isTrue }) => isTrue));
+      const [now, model] = [played, this.#model].map(({ beats }) =>
+        beats[i]?.choices.findIndex(({ isTrue }) => isTrue),
+      );
       return now === model;
     });
   }
@@ -248,13 +277,20 @@ export class LessonGuide implements Guide {
     const run = this.#session.leavePast();
     const before = this.#beat;
     this.#isAnew = false;
-    const goesOn = run !== undefined && run === this.#run && (!this.#hasStrayed(run) || (await this.#takeOver(run)));
+    const goesOn =
+      run !== undefined &&
+      run === this.#run &&
+      (!this.#hasStrayed(run) || (await this.#takeOver(run)));
     this.#state = enter(this.#lesson, beat + 1);
     const { cluster, from } = this.#beat;
-    if (goesOn && cluster === before.cluster && from === this.#played.beats[beat]?.to) await this.#enter();
+    if (goesOn && cluster === before.cluster && from === this.#played.beats[beat]?.to)
+      await this.#enter();
     else if (goesOn) {
       const { spec, before: count } = this.#beat;
-      this.#run = await this.#session.openAt({ ...spec, commands: spec.commands.slice(0, count) }, from);
+      this.#run = await this.#session.openAt(
+        { ...spec, commands: spec.commands.slice(0, count) },
+        from,
+      );
       await this.#enter();
     } else {
       this.#isAnew = true;

@@ -17,11 +17,17 @@ export async function openLesson(
   const read = readLesson(text);
   if (read.type === 'error') return read;
   const played = await planLesson(read.lesson, [], session.environment);
-  return played.problem ?? { type: 'ok', guide: new LessonGuide(session, name, read.lesson, played) };
+  return (
+    played.problem ?? { type: 'ok', guide: new LessonGuide(session, name, read.lesson, played) }
+  );
 }
 
 /** See `lessonSheet` in protocol/controller.ts. */
-export async function sheetFor({ environment }: Session, name: string, text: string): Promise<LessonSheet | undefined> {
+export async function sheetFor(
+  { environment }: Session,
+  name: string,
+  text: string,
+): Promise<LessonSheet | undefined> {
   const read = readLesson(text);
   if (read.type === 'error') return undefined;
   const played = await planLesson(read.lesson, [], environment);
@@ -29,7 +35,9 @@ export async function sheetFor({ environment }: Session, name: string, text: str
 }
 
 /** See `lessonHeads` in protocol/controller.ts. */
-export const headsOf = (files: readonly (readonly [name: string, text: string])[]): readonly LessonSummary[] =>
+export const headsOf = (
+  files: readonly (readonly [name: string, text: string])[],
+): readonly LessonSummary[] =>
   files.flatMap(([name, text]) => {
     const read = readLesson(text);
     if (read.type === 'error') return [];

@@ -13,7 +13,11 @@ const TURN_MICROS = 20_000;
 const STEPS_MAX = 400_000;
 
 /** What comes out of a lesson in which some beats were done another way. */
-export async function planLesson(lesson: Lesson, done: readonly Done[], environment: ReplayEnvironment): Promise<PlayedLesson> {
+export async function planLesson(
+  lesson: Lesson,
+  done: readonly Done[],
+  environment: ReplayEnvironment,
+): Promise<PlayedLesson> {
   const host = new InProcessHost(environment.memberKind);
   const steps = playLesson(lesson, { programs: environment.programs, done });
   let turn = environment.now();
@@ -21,7 +25,11 @@ export async function planLesson(lesson: Lesson, done: readonly Done[], environm
   for (let next = steps.next(); ; next = steps.next(supplyFor(next.value, host))) {
     if (next.done === true) return next.value;
     if (next.value.type !== 'work') continue;
-    if (++instants > STEPS_MAX) return { beats: [], problem: { type: 'error', line: 1, message: 'the lesson takes too long to play' } };
+    if (++instants > STEPS_MAX)
+      return {
+        beats: [],
+        problem: { type: 'error', line: 1, message: 'the lesson takes too long to play' },
+      };
     if (environment.now() - turn < TURN_MICROS) continue;
     await new Promise<void>((resolve) => environment.after(0, resolve));
     turn = environment.now();

@@ -6,9 +6,15 @@ import type { Serializable } from '#base/serializable.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Answered } from '#protocol/data/data.ts';
 
-export type Asked = { readonly slot: SimMember; readonly answer: Serializable } | { readonly error: string };
+export type Asked =
+  | { readonly slot: SimMember; readonly answer: Serializable }
+  | { readonly error: string };
 
-export async function askMember(run: ReadableRun, member: string, question: InspectQuery): Promise<Asked> {
+export async function askMember(
+  run: ReadableRun,
+  member: string,
+  question: InspectQuery,
+): Promise<Asked> {
   const slot = run.sim.core.slots.find((s) => s.name === member);
   if (slot === undefined) return { error: `no member ${JSON.stringify(member)}` };
   const notRunning = { error: `${member} is not running` };
@@ -18,4 +24,8 @@ export async function askMember(run: ReadableRun, member: string, question: Insp
 }
 
 /** What stands in every answer. */
-export const answered = (run: ReadableRun, member: string, error?: string): Answered => ({ at: Math.floor(run.playhead), member, error });
+export const answered = (run: ReadableRun, member: string, error?: string): Answered => ({
+  at: Math.floor(run.playhead),
+  member,
+  error,
+});

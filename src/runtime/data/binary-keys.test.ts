@@ -24,7 +24,10 @@ const etcdctl = (...words: readonly string[]): string => ['etcdctl', ...words].j
 
 type Pairs = readonly { readonly key: string; readonly value?: string }[];
 
-const pair = (key: Bytes, value: Bytes): Pairs[number] => ({ key: base64(key), value: base64(value) });
+const pair = (key: Bytes, value: Bytes): Pairs[number] => ({
+  key: base64(key),
+  value: base64(value),
+});
 
 function parsePairs(json: string): Pairs {
   const { kvs = [] } = JSON.parse(json) as { kvs?: Pairs }; // the output of `etcdctl get -w json`
@@ -69,8 +72,12 @@ describe('commands of the data views', () => {
     const { run, drain } = cluster();
     fc.assert(
       fc.property(anyKey, anyBytes, (key, value) => {
-        run(`ID=$(etcdctl lease grant 60 | cut -d' ' -f2) && ${putLine(etcdctl, key, value, '$ID')}`);
-        expect(JSON.parse(run('etcdctl lease timetolive $ID --keys -w json'))).toMatchObject({ keys: [base64(key)] });
+        run(
+          `ID=$(etcdctl lease grant 60 | cut -d' ' -f2) && ${putLine(etcdctl, key, value, '$ID')}`,
+        );
+        expect(JSON.parse(run('etcdctl lease timetolive $ID --keys -w json'))).toMatchObject({
+          keys: [base64(key)],
+        });
         expect(drain()).toEqual([pair(key, value)]);
       }),
       RUNS,
@@ -82,7 +89,14 @@ describe('commands of the data views', () => {
     const key = bytesOfText(text);
     const { printed } = lab.begin(watchLine(etcdctl, key, ['--prev-kv']), undefined);
     lab.pass(100);
-    lab.finish(lab.session.run({ text: putLine(etcdctl, key, utf8('v')), stdin: '', say: () => undefined, beside: 'put' }));
+    lab.finish(
+      lab.session.run({
+        text: putLine(etcdctl, key, utf8('v')),
+        stdin: '',
+        say: () => undefined,
+        beside: 'put',
+      }),
+    );
     lab.pass(100);
     expect(printed().all).toBe(`PUT\n${fromUtf8(key)}\nv\n`);
   });
@@ -94,7 +108,9 @@ describe('commands of the data views', () => {
         const put = { type: 'put', key, value, prefix: false } as const;
         run(txnLine('etcdctl txn', { compares: [], success: [put], failure: [] }));
         const compares = [{ target: 'value', key, relation: '=', operand: value }] as const;
-        expect(run(txnLine('etcdctl txn', { compares, success: [], failure: [] }))).toBe('SUCCESS\n');
+        expect(run(txnLine('etcdctl txn', { compares, success: [], failure: [] }))).toBe(
+          'SUCCESS\n',
+        );
         expect(drain()).toEqual([pair(utf8(key), utf8(value))]);
       }),
       RUNS,
@@ -108,8 +124,12 @@ describe('the shell', () => {
     fc.assert(
       fc.property(anyKey, (value) => {
         const hex = hexEscapes(textOfBytes(value));
-        const octal = Array.from(value, (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
-        run(`printf '${hex}' | etcdctl put a; echo -ne '${hex}' > f; etcdctl put b < f; printf '${octal}' | cat | etcdctl put c`);
+        const octal = Array.from(value, (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(
+          '',
+        );
+        run(
+          `printf '${hex}' | etcdctl put a; echo -ne '${hex}' > f; etcdctl put b < f; printf '${octal}' | cat | etcdctl put c`,
+        );
         expect(drain()).toEqual(['a', 'b', 'c'].map((key) => pair(utf8(key), value)));
       }),
       RUNS,
@@ -121,7 +141,9 @@ describe('the shell', () => {
     fc.assert(
       fc.property(anyArgument, (key) => {
         const word = shellWord(key);
-        run(`k=$(printf %s. ${word}); eval "v=$(printf %q ${word})"; sh -c 'etcdctl put -- "$1" "$2"' sh "\${k%.}" "$v"`);
+        run(
+          `k=$(printf %s. ${word}); eval "v=$(printf %q ${word})"; sh -c 'etcdctl put -- "$1" "$2"' sh "\${k%.}" "$v"`,
+        );
         expect(drain()).toEqual([pair(key, key)]);
       }),
       RUNS,
@@ -144,19 +166,27 @@ describe('the shell', () => {
 
   it('accepts raw bytes in the name of a v2 user', () => {
     const lab = new ShellFixture({ enableV2: true });
-    expect(lab.line(String.raw`ETCDCTL_API=2 etcdctl user remove $'a\xff'`).stderr).toContain('does not exist');
+    expect(lab.line(String.raw`ETCDCTL_API=2 etcdctl user remove $'a\xff'`).stderr).toContain(
+      'does not exist',
+    );
   });
 
   it('distinguishes a raw byte from U+FFFD in a condition', () => {
     const { lab, run } = cluster();
     run(String.raw`etcdctl put $'a\xff\n' $'\xfe'`);
-    expect(lab.line(String.raw`play until key $'a\xff\n' = $'\xfe' --within 1s`)).toMatchObject({ code: 0, stderr: '' });
+    expect(lab.line(String.raw`play until key $'a\xff\n' = $'\xfe' --within 1s`)).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
     expect(lab.line(`play until key $'a\\xff\\n' = '\ufffd' --within 1s`).code).toBe(1);
   });
 });
 
 describe('a run with arbitrary bytes', () => {
-  const anyPairs = fc.uniqueArray(fc.record({ key: anyKey, value: anyBytes }), { minLength: 5, selector: ({ key }) => base64(key) });
+  const anyPairs = fc.uniqueArray(fc.record({ key: anyKey, value: anyBytes }), {
+    minLength: 5,
+    selector: ({ key }) => base64(key),
+  });
 
   it('survives links, run files and scenario files', () => {
     fc.assert(
@@ -170,7 +200,9 @@ describe('a run with arbitrary bytes', () => {
         const given = { spec: { commands: spec.commands } };
         expect(readGivenRun(runToFragment(spec))).toMatchObject({ run: given });
         expect(readGivenRun(fromUtf8(utf8(runToFile(spec))))).toMatchObject({ run: given });
-        expect(loadScenario('saved.play', fromUtf8(utf8(runScript(lab.sim))), PROGRAMS)).toMatchObject(given);
+        expect(
+          loadScenario('saved.play', fromUtf8(utf8(runScript(lab.sim))), PROGRAMS),
+        ).toMatchObject(given);
       }),
       { numRuns: 5 },
     );

@@ -34,7 +34,8 @@ class Tab {
   async run(...lines: readonly string[]): Promise<string> {
     const from = this.events.length;
     for (const line of lines) {
-      const exits = (): number => this.events.filter((e) => e.type === 'exit' && e.terminal === 'main').length;
+      const exits = (): number =>
+        this.events.filter((e) => e.type === 'exit' && e.terminal === 'main').length;
       const before = exits();
       await this.controller.execute('main', line);
       expect(await this.tab.passUntil(() => exits() > before, 20 * SECOND)).toBe(true);
@@ -63,12 +64,18 @@ class Tab {
   }
 }
 
-const texts = (list: readonly { readonly key: Uint8Array }[]): readonly string[] => list.map(({ key }) => fromUtf8(key));
+const texts = (list: readonly { readonly key: Uint8Array }[]): readonly string[] =>
+  list.map(({ key }) => fromUtf8(key));
 
 describe('keys of a member', () => {
   it('are those of its own store at a revision; a compacted one gets etcd’s words', async () => {
     const tab = await new Tab().open();
-    await tab.run('etcdctl put /a/x 1', 'etcdctl put /a/y 2', 'etcdctl put /b 3', 'etcdctl del /a/x');
+    await tab.run(
+      'etcdctl put /a/x 1',
+      'etcdctl put /a/y 2',
+      'etcdctl put /b 3',
+      'etcdctl del /a/x',
+    );
     const query = { type: 'range', member: tab.leader, ...ALL, revision: 0, limit: 100 } as const;
     const now = await tab.ask(query);
     expect(texts(now.keys)).toEqual(['/a/y', '/b']);
@@ -84,10 +91,29 @@ describe('keys of a member', () => {
 
   it('have a history with what was there before, deletions included, of a key and of a prefix', async () => {
     const tab = await new Tab().open();
-    await tab.run('etcdctl put k 1', 'etcdctl put k 2', 'etcdctl del k', 'etcdctl put k 3', 'etcdctl put kk 4');
-    const query = { type: 'changes', member: tab.leader, key: utf8('k'), rangeEnd: new Uint8Array(0), before: 0, limit: 10 } as const;
+    await tab.run(
+      'etcdctl put k 1',
+      'etcdctl put k 2',
+      'etcdctl del k',
+      'etcdctl put k 3',
+      'etcdctl put kk 4',
+    );
+    const query = {
+      type: 'changes',
+      member: tab.leader,
+      key: utf8('k'),
+      rangeEnd: new Uint8Array(0),
+      before: 0,
+      limit: 10,
+    } as const;
     const one = await tab.ask(query);
-    const row = ({ modRevision, tombstone, version, value, before }: (typeof one.changes)[number]): unknown[] => [
+    const row = ({
+      modRevision,
+      tombstone,
+      version,
+      value,
+      before,
+    }: (typeof one.changes)[number]): unknown[] => [
       modRevision,
       tombstone,
       version,
@@ -103,7 +129,9 @@ describe('keys of a member', () => {
     const wide = await tab.ask({ ...query, rangeEnd: prefixEnd(utf8('k')), limit: 2 });
     expect(texts(wide.changes)).toEqual(['kk', 'k']);
     expect(wide.more).toBe(true);
-    expect((await tab.ask({ ...query, before: 4 })).changes.map((change) => change.modRevision)).toEqual([3, 2]);
+    expect(
+      (await tab.ask({ ...query, before: 4 })).changes.map((change) => change.modRevision),
+    ).toEqual([3, 2]);
   });
 });
 
@@ -133,14 +161,17 @@ describe('watchers, leases, users', () => {
   it('only the leader counts the time of a lease', async () => {
     const tab = await new Tab().open();
     await tab.run('etcdctl lease grant 60');
-    const rows = await Promise.all(['etcd-1', 'etcd-2', 'etcd-3'].map((member) => tab.ask({ type: 'leases', member })));
+    const rows = await Promise.all(
+      ['etcd-1', 'etcd-2', 'etcd-3'].map((member) => tab.ask({ type: 'leases', member })),
+    );
     for (const row of rows) {
       expect(row.leases).toHaveLength(1);
       expect(row.leases[0]?.ttl).toBe(60);
       expect(row.isPrimary).toBe(row.member === tab.leader);
       expect(row.leases[0]?.expiresAt === undefined).toBe(row.member !== tab.leader);
     }
-    const left = (rows.find((row) => row.isPrimary)?.leases[0]?.expiresAt ?? 0) - (rows[0]?.at ?? 0);
+    const left =
+      (rows.find((row) => row.isPrimary)?.leases[0]?.expiresAt ?? 0) - (rows[0]?.at ?? 0);
     expect(left).toBeGreaterThan(55 * SECOND);
     expect(left).toBeLessThanOrEqual(60 * SECOND);
   });
@@ -156,7 +187,12 @@ describe('watchers, leases, users', () => {
     const { enabled, users, roles } = await tab.ask({ type: 'auth', member: tab.leader });
     expect(enabled).toBe(false);
     expect(users).toEqual([{ name: 'u', roles: ['r'] }]);
-    expect(roles).toMatchObject([{ name: 'r', permissions: [{ kind: 'readwrite', key: utf8('/app/'), rangeEnd: utf8('/app0') }] }]);
+    expect(roles).toMatchObject([
+      {
+        name: 'r',
+        permissions: [{ kind: 'readwrite', key: utf8('/app/'), rangeEnd: utf8('/app0') }],
+      },
+    ]);
   });
 });
 
@@ -164,12 +200,18 @@ describe('the cluster', () => {
   it('shows a learner that was added and not started, then what it knows', async () => {
     const tab = await new Tab().open();
     await tab.pass(6 * SECOND); // etcd refuses while the members have not been connected for some seconds
-    expect(await tab.run('etcdctl member add etcd-4 --learner --peer-urls=http://127.0.0.1:2680')).toContain('added to cluster');
+    expect(
+      await tab.run('etcdctl member add etcd-4 --learner --peer-urls=http://127.0.0.1:2680'),
+    ).toContain('added to cluster');
     const query = { type: 'cluster', member: tab.leader } as const;
     const before = await tab.ask(query);
     expect(before).toMatchObject({ voters: 3, quorum: 2, leader: tab.leader });
     expect(before.rows).toHaveLength(4);
-    expect(before.rows.find(({ isLearner }) => isLearner)).toMatchObject({ name: '', status: undefined, isMember: true });
+    expect(before.rows.find(({ isLearner }) => isLearner)).toMatchObject({
+      name: '',
+      status: undefined,
+      isMember: true,
+    });
     await tab.run('play start etcd-4');
     await tab.pass(2 * SECOND);
     const after = await tab.ask(query);
@@ -184,7 +226,9 @@ describe('the load generator', () => {
   it('sends at its rate, measures, survives a checkpoint, and stops with what it measured', async () => {
     const tab = await new Tab().open();
     expect((await tab.ask({ type: 'traffic' })).state).toBe('none');
-    await tab.run('play traffic start --clients 2 --rate 100 --mix put:50,get:30,txn:5,del:5,list:5,watch:3,lease:2 --keys 10');
+    await tab.run(
+      'play traffic start --clients 2 --rate 100 --mix put:50,get:30,txn:5,del:5,list:5,watch:3,lease:2 --keys 10',
+    );
     await tab.play(3 * SECOND);
     const running = await tab.ask({ type: 'traffic' });
     expect(running.state).toBe('running');
@@ -196,7 +240,15 @@ describe('the load generator', () => {
     expect(running.total.failed + running.total.unknown).toBe(0);
     expect(running.total.p50).toBeGreaterThan(0);
     expect(running.total.p50).toBeLessThanOrEqual(running.total.p95);
-    expect(running.kinds.map(({ kind }) => kind).sort()).toEqual(['del', 'get', 'lease', 'list', 'put', 'txn', 'watch']);
+    expect(running.kinds.map(({ kind }) => kind).sort()).toEqual([
+      'del',
+      'get',
+      'lease',
+      'list',
+      'put',
+      'txn',
+      'watch',
+    ]);
     const { at } = running;
     await tab.run('play traffic stop');
     await tab.pass(SECOND);
@@ -221,7 +273,9 @@ describe('the load generator', () => {
     const tab = await new Tab().open();
     expect(await tab.run('play traffic stop')).toContain('no traffic is running');
     expect(await tab.run('play traffic start --mix fly:1')).toContain('--mix: such as put:50');
-    expect(await tab.run('play traffic start --clients 0')).toContain('--clients: from 1 to 32, not 0');
+    expect(await tab.run('play traffic start --clients 0')).toContain(
+      '--clients: from 1 to 32, not 0',
+    );
     expect(await tab.run('play traffic start --through etcd-9')).toContain('no member "etcd-9"');
     expect(await tab.run('play traffic sideways')).toContain('needs start or stop');
   });
@@ -236,6 +290,9 @@ describe('key completion', () => {
       String.raw`printf '%s\n' '' 'put "a\x00" v' '' '' | etcdctl txn`,
     );
     await tab.pass(SECOND);
-    expect((await tab.controller.complete('main', 'etcdctl del a', 13)).words).toEqual([String.raw`a$'\xff'`, "a' 'b"]);
+    expect((await tab.controller.complete('main', 'etcdctl del a', 13)).words).toEqual([
+      String.raw`a$'\xff'`,
+      "a' 'b",
+    ]);
   });
 });

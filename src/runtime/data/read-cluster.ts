@@ -12,26 +12,45 @@ import type { ClusterAnswer, ClusterQuery, ClusterRow } from '#protocol/data/dat
 
 type ConfiguredMember = MembersAnswer['members'][number];
 
-export async function readCluster(run: ReadableRun, { member }: ClusterQuery): Promise<ClusterAnswer> {
+export async function readCluster(
+  run: ReadableRun,
+  { member }: ClusterQuery,
+): Promise<ClusterAnswer> {
   const asked = await askMember(run, member, { type: 'members' });
   const { slots } = run.sim.core;
   const known: MembersAnswer =
-    'error' in asked ? { version: '', alarms: [], raised: [], members: [] } : (asked.answer as unknown as MembersAnswer); // the member's own answer; both ends are the same build
+    'error' in asked
+      ? { version: '', alarms: [], raised: [], members: [] }
+      : (asked.answer as unknown as MembersAnswer); // the member's own answer; both ends are the same build
   const leader = slots
     .filter((s) => s.life === 'up' && s.status?.role === 'leader')
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
-  const matches = new Map((run.details.get(leader?.actor ?? 0)?.progress ?? []).map((peer) => [peer.name, peer.match] as const));
-  const alarmsOf = (id: bigint): readonly string[] => known.raised.filter((one) => one.id === id).map(({ alarm }) => alarm);
-  const matchOf = (id: NodeId): number | undefined => matches.get(run.sim.core.slotById.get(id)?.name ?? idToHex(id));
+  const matches = new Map(
+    (run.details.get(leader?.actor ?? 0)?.progress ?? []).map(
+      (peer) => [peer.name, peer.match] as const,
+    ),
+  );
+  const alarmsOf = (id: bigint): readonly string[] =>
+    known.raised.filter((one) => one.id === id).map(({ alarm }) => alarm);
+  const matchOf = (id: NodeId): number | undefined =>
+    matches.get(run.sim.core.slotById.get(id)?.name ?? idToHex(id));
   const inCluster = await Promise.all(
     known.members.map(async (one): Promise<ClusterRow> => {
       const id = nodeId(one.id);
       const slot = run.sim.core.slotById.get(id) ?? slots.find((s) => s.name === one.name);
-      return { ...(await configured(run, one, slot)), match: matchOf(id), alarms: alarmsOf(one.id) };
+      return {
+        ...(await configured(run, one, slot)),
+        match: matchOf(id),
+        alarms: alarmsOf(one.id),
+      };
     }),
   );
-  const names = new Set(inCluster.map(({ id }) => run.sim.core.slotById.get(nodeId(BigInt(`0x${id}`)))?.name));
-  const others = slots.filter((slot) => !names.has(slot.name) && !inCluster.some(({ name }) => name === slot.name));
+  const names = new Set(
+    inCluster.map(({ id }) => run.sim.core.slotById.get(nodeId(BigInt(`0x${id}`)))?.name),
+  );
+  const others = slots.filter(
+    (slot) => !names.has(slot.name) && !inCluster.some(({ name }) => name === slot.name),
+  );
   const rows = [...inCluster, ...(await Promise.all(others.map((slot) => outside(run, slot))))];
   const voters = known.members.filter((one) => !one.isLearner).length;
   return {

@@ -45,7 +45,8 @@ function storedKey(kv: Stored, max: number): StoredKey {
 }
 
 /** A copy, so that no large buffer travels with a small part of it. */
-const cut = (value: Bytes, max: number): Bytes => (value.length > max ? value.slice(0, max) : value);
+const cut = (value: Bytes, max: number): Bytes =>
+  value.length > max ? value.slice(0, max) : value;
 
 export async function readRange(run: ReadableRun, query: RangeQuery): Promise<RangeAnswer> {
   const { member, key, rangeEnd, revision } = query;
@@ -56,9 +57,16 @@ export async function readRange(run: ReadableRun, query: RangeQuery): Promise<Ra
   const found = asked.answer as unknown as KeysAnswer; // the member's own answer; both ends are the same build
   const at = { revision: found.revision, compactRevision: found.compactRevision };
   // As a client sees it: the server puts its name before the store's words.
-  if (found.error !== '') return { ...nothing, ...at, ...answered(run, member, `etcdserver: ${found.error}`) };
+  if (found.error !== '')
+    return { ...nothing, ...at, ...answered(run, member, `etcdserver: ${found.error}`) };
   const max = found.keys.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
-  return { type: 'range', ...at, count: found.count, keys: found.keys.map((kv) => storedKey(kv, max)), ...answered(run, member) };
+  return {
+    type: 'range',
+    ...at,
+    count: found.count,
+    keys: found.keys.map((kv) => storedKey(kv, max)),
+    ...answered(run, member),
+  };
 }
 
 export async function readChanges(run: ReadableRun, query: ChangesQuery): Promise<ChangesAnswer> {
@@ -66,9 +74,17 @@ export async function readChanges(run: ReadableRun, query: ChangesQuery): Promis
   const limit = Math.min(CHANGES_MAX, Math.max(1, query.limit));
   const asked = await askMember(run, member, { type: 'key-changes', key, rangeEnd, before, limit });
   if ('error' in asked)
-    return { type: 'changes', revision: 0, compactRevision: 0, more: false, changes: [], ...answered(run, member, asked.error) };
+    return {
+      type: 'changes',
+      revision: 0,
+      compactRevision: 0,
+      more: false,
+      changes: [],
+      ...answered(run, member, asked.error),
+    };
   const found = asked.answer as unknown as KeyChangesAnswer; // as above
-  const max = rangeEnd.length > 0 && found.changes.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
+  const max =
+    rangeEnd.length > 0 && found.changes.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
   return {
     type: 'changes',
     revision: found.revision,

@@ -10,9 +10,13 @@ import { LEASE_KEYS_MAX, type LeasesAnswer, type LeasesQuery } from '#protocol/d
 
 const LEASES_MAX = 1000;
 
-export async function readLeases(run: ReadableRun, { member, offset = 0 }: LeasesQuery): Promise<LeasesAnswer> {
+export async function readLeases(
+  run: ReadableRun,
+  { member, offset = 0 }: LeasesQuery,
+): Promise<LeasesAnswer> {
   const asked = await askMember(run, member, { type: 'leases' });
-  if ('error' in asked) return { type: 'leases', isPrimary: false, leases: [], ...answered(run, member, asked.error) };
+  if ('error' in asked)
+    return { type: 'leases', isPrimary: false, leases: [], ...answered(run, member, asked.error) };
   const { isPrimary, leases } = asked.answer as unknown as MemberAnswer; // the member's own answer; both ends are the same build
   return {
     type: 'leases',

@@ -13,7 +13,10 @@ import type { LogCell } from '#protocol/frame.ts';
 const WINDOW_MAX = 400;
 
 /** @param run undefined: nothing is known */
-export async function readLogWindow(run: ReadableRun | undefined, query: LogQuery): Promise<LogWindow> {
+export async function readLogWindow(
+  run: ReadableRun | undefined,
+  query: LogQuery,
+): Promise<LogWindow> {
   const from = Math.max(1, Math.floor(query.from));
   const to = Math.min(Math.floor(query.to), from + WINDOW_MAX - 1);
   if (run === undefined) return { from, to, members: [] };
@@ -23,7 +26,11 @@ export async function readLogWindow(run: ReadableRun | undefined, query: LogQuer
       const answer = await run.ask(actor, { type: 'log', from, to });
       // The answer's type is the member's own (inspection.ts); both ends are the same build.
       const asked = answer === undefined ? undefined : (answer as unknown as LogAnswer).cells;
-      const known = asked ?? (run.details.get(actor) ?? EMPTY_DETAIL).cells.filter(({ index }) => index >= from && index <= to);
+      const known =
+        asked ??
+        (run.details.get(actor) ?? EMPTY_DETAIL).cells.filter(
+          ({ index }) => index >= from && index <= to,
+        );
       const cells = known.map((cell): LogCell => ({
         ...cell,
         committed: cell.index <= (status?.commit ?? 0),

@@ -11,7 +11,8 @@ import type { WatcherView, WatchersAnswer } from '#protocol/data/data.ts';
 const WATCHERS_MAX = 500;
 const LINE_CHARS_MAX = 200;
 
-const stateOf = (state: string): WatcherView['state'] => (state === 'synced' || state === 'unsynced' ? state : 'victim');
+const stateOf = (state: string): WatcherView['state'] =>
+  state === 'synced' || state === 'unsynced' ? state : 'victim';
 
 /** `--rev N` of an etcdctl watch: a watcher that began in the past. */
 function askedRevision(argv: readonly string[]): number | undefined {
@@ -46,7 +47,8 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersAnswer> {
         rangeEnd,
         state,
         // etcd does not move the revision of a watcher that has heard everything.
-        nextRevision: state === 'synced' ? Math.max(revision + 1, watcher.nextRevision) : watcher.nextRevision,
+        nextRevision:
+          state === 'synced' ? Math.max(revision + 1, watcher.nextRevision) : watcher.nextRevision,
         revision,
       });
     }

@@ -3,7 +3,16 @@
 import { NO_NODE } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isRaft, isTrace, type IndexedEvent, type RaftOf } from '#runtime/explain/event-index.ts';
-import { about, idName, journeyOf, nameOf, simMemberAt, state, votersOf, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  about,
+  idName,
+  journeyOf,
+  nameOf,
+  simMemberAt,
+  state,
+  votersOf,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
 import { cutBefore, lastHeard, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
 import type { BallotReason, WhyReason } from '#protocol/explain/why.ts';
 
@@ -11,7 +20,12 @@ type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
 export const BALLOTS = ['vote-cast', 'vote-rejected', 'vote-ignored-in-lease'] as const;
 
 /** What each voter said to a campaign that began at a place, and why. */
-export function ballotsOf(context: ExplainContext, candidate: SimMember, from: number, pre: boolean): readonly WhyReason[] {
+export function ballotsOf(
+  context: ExplainContext,
+  candidate: SimMember,
+  from: number,
+  pre: boolean,
+): readonly WhyReason[] {
   const id = candidate.status?.id;
   const message = pre ? 'MsgPreVote' : 'MsgVote';
   const voters = votersOf(context, candidate).slots.filter((slot) => slot !== candidate);
@@ -20,11 +34,18 @@ export function ballotsOf(context: ExplainContext, candidate: SimMember, from: n
     const said = context.index
       .between(from, context.end)
       .findLast(
-        (known) => known.actor === voter.actor && isRaft(known, BALLOTS) && known.raft.peer === id && known.raft.message === message,
+        (known) =>
+          known.actor === voter.actor &&
+          isRaft(known, BALLOTS) &&
+          known.raft.peer === id &&
+          known.raft.message === message,
       );
     if (said !== undefined && isRaft(said, BALLOTS)) {
       const granted = said.raft.type === 'vote-cast';
-      return [about({ type: 'ballot', ...names, granted, pre }, said), ...(granted ? [] : whyRefused(context, said, said.raft))];
+      return [
+        about({ type: 'ballot', ...names, granted, pre }, said),
+        ...(granted ? [] : whyRefused(context, said, said.raft)),
+      ];
     }
     const { reason, known } = unanswered(context, candidate, voter, from, message);
     return [state(context, { type: 'no-ballot', ...names, reason }, known)];
@@ -51,7 +72,11 @@ function unanswered(
   const asked = context.index.lastTrace(
     context.end,
     ['message-sent'],
-    (event, each) => each.place >= from && each.actor === candidate.actor && event.message === message && event.to === voter.status?.id,
+    (event, each) =>
+      each.place >= from &&
+      each.actor === candidate.actor &&
+      event.message === message &&
+      event.to === voter.status?.id,
   )?.known;
   const journey = asked === undefined ? undefined : journeyOf(context, asked);
   // A candidate asks when its own vote is on its disk.
@@ -62,17 +87,30 @@ function unanswered(
 }
 
 /** Why a voter refused: its vote of this term, its log, or that it still hears a leader. */
-export function whyRefused(context: ExplainContext, known: IndexedEvent, event: Ballot): readonly WhyReason[] {
+export function whyRefused(
+  context: ExplainContext,
+  known: IndexedEvent,
+  event: Ballot,
+): readonly WhyReason[] {
   const voter = nameOf(context, known.actor);
   const candidate = idName(context, event.peer);
   if (event.type === 'vote-cast') return [];
   if (event.type === 'vote-ignored-in-lease' || event.reason === 'follows-a-leader') {
     const heard = lastHeard(context, known.actor, known.place);
-    const from = heard !== undefined && isTrace(heard, ['message-delivered']) ? nameOf(context, heard.trace.from) : undefined;
-    const leader = event.type === 'vote-ignored-in-lease' && event.lead !== NO_NODE ? idName(context, event.lead) : from;
+    const from =
+      heard !== undefined && isTrace(heard, ['message-delivered'])
+        ? nameOf(context, heard.trace.from)
+        : undefined;
+    const leader =
+      event.type === 'vote-ignored-in-lease' && event.lead !== NO_NODE
+        ? idName(context, event.lead)
+        : from;
     // Of a voter that was frozen meanwhile only its own clock says how long that is.
     const passed = heard === undefined ? Infinity : known.at - heard.at;
-    const micros = from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0) ? passed : undefined;
+    const micros =
+      from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0)
+        ? passed
+        : undefined;
     return [state(context, { type: 'in-lease', voter, leader, micros }, heard, known)];
   }
   switch (event.reason) {
@@ -80,9 +118,18 @@ export function whyRefused(context: ExplainContext, known: IndexedEvent, event: 
       const votedFor = idName(context, event.vote);
       const own = votedFor === voter;
       const actorNames = own
-        ? context.index.lastRaft(known.place, known.actor, ['became-candidate'], (each) => each.term === event.term)?.known
-        : context.index.lastRaft(known.place, known.actor, ['vote-cast'], (each) => each.message === 'MsgVote' && each.term === event.term)
-            ?.known;
+        ? context.index.lastRaft(
+            known.place,
+            known.actor,
+            ['became-candidate'],
+            (each) => each.term === event.term,
+          )?.known
+        : context.index.lastRaft(
+            known.place,
+            known.actor,
+            ['vote-cast'],
+            (each) => each.message === 'MsgVote' && each.term === event.term,
+          )?.known;
       return [about({ type: 'voted-for', voter, votedFor, term: event.term }, actorNames)];
     }
     case 'log-not-up-to-date':
@@ -103,6 +150,10 @@ function comparedLogs(context: ExplainContext, known: IndexedEvent, event: Ballo
 }
 
 /** Why a voter said yes. */
-export function whyGranted(context: ExplainContext, known: IndexedEvent, event: RaftOf<'vote-cast'>): readonly WhyReason[] {
+export function whyGranted(
+  context: ExplainContext,
+  known: IndexedEvent,
+  event: RaftOf<'vote-cast'>,
+): readonly WhyReason[] {
   return [comparedLogs(context, known, event)];
 }

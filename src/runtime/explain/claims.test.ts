@@ -72,15 +72,24 @@ const SELDOM: ReadonlySet<string> = new Set<WhyFact['type']>([
   'watch-from',
 ]);
 
-async function expectNoLies(seed: number, name: string, micros: number, tally: Tally): Promise<void> {
+async function expectNoLies(
+  seed: number,
+  name: string,
+  micros: number,
+  tally: Tally,
+): Promise<void> {
   const mix = FAULT_MIXES[name];
   if (mix === undefined) throw new Error(`no mix ${name}`);
-  expect(await liesIn(randomRun(seed, mix, micros), createPrng(seed, 'why/instants'), HOW, tally), `seed ${seed}, ${name}`).toEqual([]);
+  expect(
+    await liesIn(randomRun(seed, mix, micros), createPrng(seed, 'why/instants'), HOW, tally),
+    `seed ${seed}, ${name}`,
+  ).toEqual([]);
 }
 
 it('is true, whatever is asked at thousands of instants of the present and the past', async () => {
   const tally = new Tally();
-  for (const mix of Object.keys(FAULT_MIXES)) await expectNoLies(SEEDS[mix] ?? 1, mix, MICROS, tally);
+  for (const mix of Object.keys(FAULT_MIXES))
+    await expectNoLies(SEEDS[mix] ?? 1, mix, MICROS, tally);
   expect(tally.present + tally.past).toBeGreaterThanOrEqual(2000);
   expect(tally.past).toBeGreaterThanOrEqual(400);
   expect(QUESTIONS.filter((kind) => (tally.questions.get(kind) ?? 0) < 20)).toEqual([]);
@@ -90,8 +99,10 @@ it('is true, whatever is asked at thousands of instants of the present and the p
 // With this one `npm run fuzz` comes to other seeds.
 it('is true in a run of any seed and mix', () =>
   fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 1_000_000_000 }), fc.constantFrom(...Object.keys(FAULT_MIXES)), (seed, mix) =>
-      expectNoLies(seed, mix, MICROS / 2, new Tally()),
+    fc.asyncProperty(
+      fc.integer({ min: 1, max: 1_000_000_000 }),
+      fc.constantFrom(...Object.keys(FAULT_MIXES)),
+      (seed, mix) => expectNoLies(seed, mix, MICROS / 2, new Tally()),
     ),
     { numRuns: 1, endOnFailure: true },
   ));

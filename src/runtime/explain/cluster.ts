@@ -19,7 +19,13 @@ import {
   type Voters,
 } from '#runtime/explain/context.ts';
 import { ballotsOf } from '#runtime/explain/ballots.ts';
-import { whyCampaign, whyLeads, whySilent, whySteppedDown, winOf } from '#runtime/explain/election.ts';
+import {
+  whyCampaign,
+  whyLeads,
+  whySilent,
+  whySteppedDown,
+  winOf,
+} from '#runtime/explain/election.ts';
 import { hasLost, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
 import { cutBefore, lifeBefore, notServing } from '#runtime/explain/reach.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -38,35 +44,54 @@ interface Answer {
 }
 
 const isElecting = (slot: SimMember): boolean =>
-  slot.life === 'up' && (slot.status?.role === 'candidate' || slot.status?.role === 'pre-candidate');
+  slot.life === 'up' &&
+  (slot.status?.role === 'candidate' || slot.status?.role === 'pre-candidate');
 
 /** The cluster as a whole: who leads and why, or why nobody does. */
 export async function whyCluster(context: ExplainContext): Promise<Answer> {
   const leader = leaderOf(context);
   if (leader !== undefined) {
     const term = leader.status?.term ?? 0;
-    return { question: { type: 'leads', leader: leader.name, term }, ...(await whyLeadsNow(context, leader)) };
+    return {
+      question: { type: 'leads', leader: leader.name, term },
+      ...(await whyLeadsNow(context, leader)),
+    };
   }
   const electing = slots(context).filter(isElecting);
   const fresh =
-    electing.length === 0 && slots(context).every((slot) => slot.life === 'up' && slot.incarnation <= 1 && (slot.status?.term ?? 0) <= 1);
-  const question: WhyQuestion = fresh ? { type: 'booting' } : { type: 'no-leader', electing: electing.map(({ name }) => name) };
+    electing.length === 0 &&
+    slots(context).every(
+      (slot) => slot.life === 'up' && slot.incarnation <= 1 && (slot.status?.term ?? 0) <= 1,
+    );
+  const question: WhyQuestion = fresh
+    ? { type: 'booting' }
+    : { type: 'no-leader', electing: electing.map(({ name }) => name) };
   return { question, reasons: whyNoLeader(context, undefined), root: undefined };
 }
 
 /** Why a member leads: how it won its term, and why it still thinks so if nobody follows it. */
-async function whyLeadsNow(context: ExplainContext, leader: SimMember): Promise<Omit<Answer, 'question'>> {
+async function whyLeadsNow(
+  context: ExplainContext,
+  leader: SimMember,
+): Promise<Omit<Answer, 'question'>> {
   const won = await winOf(context, leader.status?.term ?? 0, leader.actor);
   const raft = hasLost(context, leader) ? await askRaft(context, leader) : undefined;
   const stale = raft === undefined ? [] : whyStale(context, leader, raft);
-  return { reasons: [...stale, ...(won === undefined ? [] : whyLeads(won.q, won.known))], root: won?.known, rootIn: won?.q };
+  return {
+    reasons: [...stale, ...(won === undefined ? [] : whyLeads(won.q, won.known))],
+    root: won?.known,
+    rootIn: won?.q,
+  };
 }
 
 /**
  * Why nobody leads, or nobody that one member could hear.
  * @param near the member that asks; undefined: the whole cluster
  */
-export function whyNoLeader(context: ExplainContext, near: SimMember | undefined): readonly WhyReason[] {
+export function whyNoLeader(
+  context: ExplainContext,
+  near: SimMember | undefined,
+): readonly WhyReason[] {
   const asks = near ?? slots(context).find((slot) => slot.life === 'up') ?? slots(context)[0];
   if (asks === undefined) return [];
   const voters = votersOf(context, asks);
@@ -75,7 +100,9 @@ export function whyNoLeader(context: ExplainContext, near: SimMember | undefined
   const living = voters.slots.filter((slot) => slot.life === 'up');
   const gone = voters.slots.filter((slot) => slot.life !== 'up');
   // Who was added and never started is known by its id alone.
-  const unborn = (asks.status?.voters ?? []).filter((id) => simMemberOfId(context, id) === undefined).map((id) => idName(context, id));
+  const unborn = (asks.status?.voters ?? [])
+    .filter((id) => simMemberOfId(context, id) === undefined)
+    .map((id) => idName(context, id));
   const reasons: WhyReason[] = [
     state(context, {
       type: 'alive',
@@ -84,7 +111,9 @@ export function whyNoLeader(context: ExplainContext, near: SimMember | undefined
       needed,
       of: voters.count,
     }),
-    ...gone.flatMap((slot) => happened(context, lifeBefore(context, slot.actor, context.end).known)),
+    ...gone.flatMap((slot) =>
+      happened(context, lifeBefore(context, slot.actor, context.end).known),
+    ),
   ];
   if (living.length < needed) return reasons;
   const parted = splitOf(context, voters, near, needed);
@@ -93,45 +122,87 @@ export function whyNoLeader(context: ExplainContext, near: SimMember | undefined
   const elsewhere =
     leader === undefined || leader === near
       ? []
-      : [state(context, { type: 'leads-elsewhere', leader: leader.name, term: leader.status?.term ?? 0 })];
+      : [
+          state(context, {
+            type: 'leads-elsewhere',
+            leader: leader.name,
+            term: leader.status?.term ?? 0,
+          }),
+        ];
   return [parted, ...elsewhere, ...reasons.slice(1)];
 }
 
 /** Why an entry is committed, or is not; while nobody leads, also why nobody does: only a leader can commit it. */
-export async function whyEntryNow(context: ExplainContext, member: string, index: number, term: number): ReturnType<typeof whyEntry> {
+export async function whyEntryNow(
+  context: ExplainContext,
+  member: string,
+  index: number,
+  term: number,
+): ReturnType<typeof whyEntry> {
   const answer = await whyEntry(context, member, index, term);
   const { question } = answer;
-  if (question.type !== 'entry' || question.state !== 'uncommitted' || leaderOf(context) !== undefined) return answer;
-  return { ...answer, reasons: [...answer.reasons, ...whyNoLeader(context, simMemberNamed(context, member))] };
+  if (
+    question.type !== 'entry' ||
+    question.state !== 'uncommitted' ||
+    leaderOf(context) !== undefined
+  )
+    return answer;
+  return {
+    ...answer,
+    reasons: [...answer.reasons, ...whyNoLeader(context, simMemberNamed(context, member))],
+  };
 }
 
 /** The network keeps every majority apart, or this member from the one that there is. */
-function splitOf(context: ExplainContext, voters: Voters, near: SimMember | undefined, needed: number): WhyReason | undefined {
+function splitOf(
+  context: ExplainContext,
+  voters: Voters,
+  near: SimMember | undefined,
+  needed: number,
+): WhyReason | undefined {
   const { sides } = context.run.sim.core.links;
   if (sides.length === 0) return undefined;
   const living = voters.slots.filter((slot) => slot.life === 'up');
-  const named = sides.map((side) => living.filter(({ actor }) => side.includes(actor)).map(({ name }) => name));
+  const named = sides.map((side) =>
+    living.filter(({ actor }) => side.includes(actor)).map(({ name }) => name),
+  );
   const parted = context.index.lastTrace(context.end, ['network-partitioned'])?.known;
-  if (named.every((side) => side.length < needed)) return state(context, { type: 'split', sides: named, needed }, parted);
+  if (named.every((side) => side.length < needed))
+    return state(context, { type: 'split', sides: named, needed }, parted);
   const own = near === undefined ? -1 : sides.findIndex((side) => side.includes(near.actor));
   const side = named[own];
   if (near === undefined || side === undefined || side.length >= needed) return undefined;
-  return state(context, { type: 'minority-side', member: near.name, side, needed, of: voters.count }, parted);
+  return state(
+    context,
+    { type: 'minority-side', member: near.name, side, needed, of: voters.count },
+    parted,
+  );
 }
 
 /** An election is under way, or bound to come. */
-function electionReasons(context: ExplainContext, living: readonly SimMember[]): readonly WhyReason[] {
+function electionReasons(
+  context: ExplainContext,
+  living: readonly SimMember[],
+): readonly WhyReason[] {
   const electing = living.filter(isElecting);
-  const terms = new Set(electing.filter((slot) => slot.status?.role === 'candidate').map((slot) => slot.status?.term));
+  const terms = new Set(
+    electing.filter((slot) => slot.status?.role === 'candidate').map((slot) => slot.status?.term),
+  );
   const split = [...terms].flatMap((term) => {
-    const rivals = electing.filter((slot) => slot.status?.term === term && slot.status?.role === 'candidate');
+    const rivals = electing.filter(
+      (slot) => slot.status?.term === term && slot.status?.role === 'candidate',
+    );
     return term === undefined || rivals.length < 2
       ? []
       : [state(context, { type: 'split-vote', term, candidates: rivals.map(({ name }) => name) })];
   });
   const ballots = electing.flatMap((slot) => campaignBallots(context, slot));
   if (electing.length > 0)
-    return [...split, ...ballots, ...electing.slice(0, 1).flatMap((slot) => whyCampaign(context, slot.actor, context.end))];
+    return [
+      ...split,
+      ...ballots,
+      ...electing.slice(0, 1).flatMap((slot) => whyCampaign(context, slot.actor, context.end)),
+    ];
   // Also of a voter that was added after who asks last heard of the cluster.
   const next = slots(context)
     .filter(({ cluster }) => living.some((slot) => slot.cluster?.id === cluster?.id))
@@ -140,11 +211,19 @@ function electionReasons(context: ExplainContext, living: readonly SimMember[]):
       return left === undefined ? [] : [{ slot, left }];
     })
     .sort((a, b) => a.left - b.left)[0];
-  const last = context.index.last(context.end, (known) => isRaft(known, ['became-follower']) && known.raft.reason === 'quorum-not-active');
-  const stepped = last !== undefined && isRaft(last, ['became-follower']) ? whySteppedDown(context, last, last.raft) : [];
+  const last = context.index.last(
+    context.end,
+    (known) => isRaft(known, ['became-follower']) && known.raft.reason === 'quorum-not-active',
+  );
+  const stepped =
+    last !== undefined && isRaft(last, ['became-follower'])
+      ? whySteppedDown(context, last, last.raft)
+      : [];
   const silent = next === undefined ? [] : whySilent(context, next.slot.actor, undefined);
   return [
-    ...(next === undefined ? [] : [state(context, { type: 'next-timeout', member: next.slot.name, micros: next.left })]),
+    ...(next === undefined
+      ? []
+      : [state(context, { type: 'next-timeout', member: next.slot.name, micros: next.left })]),
     ...silent,
     ...(silent.length === 0 ? stepped : []),
   ];
@@ -153,7 +232,13 @@ function electionReasons(context: ExplainContext, living: readonly SimMember[]):
 /** µs until a member's election timer fires; undefined for a leader, and for who is no voter. */
 function timeoutIn(context: ExplainContext, slot: SimMember): number | undefined {
   const { status, life } = slot;
-  if (status === undefined || life !== 'up' || status.role === 'leader' || !status.voters.includes(status.id)) return undefined;
+  if (
+    status === undefined ||
+    life !== 'up' ||
+    status.role === 'leader' ||
+    !status.voters.includes(status.id)
+  )
+    return undefined;
   const ticks = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
   const fires = worldTime(slot, status.nextTickAt + ticksToMicros(context, ticks));
   return Math.max(0, fires - context.now);
@@ -161,7 +246,11 @@ function timeoutIn(context: ExplainContext, slot: SimMember): number | undefined
 
 function campaignBallots(context: ExplainContext, slot: SimMember): readonly WhyReason[] {
   const pre = slot.status?.role === 'pre-candidate';
-  const began = context.index.lastRaft(context.end, slot.actor, pre ? ['became-pre-candidate'] : ['became-candidate']);
+  const began = context.index.lastRaft(
+    context.end,
+    slot.actor,
+    pre ? ['became-pre-candidate'] : ['became-candidate'],
+  );
   return began === undefined ? [] : ballotsOf(context, slot, began.known.place, pre);
 }
 
@@ -177,16 +266,33 @@ function stateOf(context: ExplainContext, slot: SimMember): MemberState {
 }
 
 /** Why a member is what it is. */
-export async function whyMember(context: ExplainContext, name: string): Promise<Answer | undefined> {
+export async function whyMember(
+  context: ExplainContext,
+  name: string,
+): Promise<Answer | undefined> {
   const slot = simMemberNamed(context, name);
   if (slot === undefined) return undefined;
-  const lead = slot.status === undefined || slot.status.lead === NO_NODE ? undefined : context.actorNames.nodeName(slot.status.lead);
-  const behind = slot.life === 'up' && slot.status?.role === 'follower' ? await whyBehind(context, slot) : [];
+  const lead =
+    slot.status === undefined || slot.status.lead === NO_NODE
+      ? undefined
+      : context.actorNames.nodeName(slot.status.lead);
+  const behind =
+    slot.life === 'up' && slot.status?.role === 'follower' ? await whyBehind(context, slot) : [];
   const own = stateOf(context, slot);
   const what = own === 'follower' && behind.length > 0 ? 'behind' : own;
-  const question: WhyQuestion = { type: 'member', member: name, state: what, term: slot.status?.term ?? 0, lead };
+  const question: WhyQuestion = {
+    type: 'member',
+    member: name,
+    state: what,
+    term: slot.status?.term ?? 0,
+    lead,
+  };
   const answer = await memberReasons(context, slot, what, behind);
-  return { question, ...answer, reasons: [...(await notServing(context, slot)), ...answer.reasons] };
+  return {
+    question,
+    ...answer,
+    reasons: [...(await notServing(context, slot)), ...answer.reasons],
+  };
 }
 
 async function memberReasons(
@@ -200,17 +306,34 @@ async function memberReasons(
     case 'crashed':
     case 'frozen': {
       const { known } = lifeBefore(context, slot.actor, context.end);
-      const crash = slot.crash === undefined ? [] : [about({ type: 'crash', member: slot.name, reason: slot.crash }, known)];
-      const helps = what === 'frozen' || !canComeBack(slot) ? [] : [state(context, { type: 'restart-helps', member: slot.name })];
-      return { reasons: [...(crash.length > 0 ? crash : happened(context, known)), ...helps], root: known };
+      const crash =
+        slot.crash === undefined
+          ? []
+          : [about({ type: 'crash', member: slot.name, reason: slot.crash }, known)];
+      const helps =
+        what === 'frozen' || !canComeBack(slot)
+          ? []
+          : [state(context, { type: 'restart-helps', member: slot.name })];
+      return {
+        reasons: [...(crash.length > 0 ? crash : happened(context, known)), ...helps],
+        root: known,
+      };
     }
     case 'leader':
     case 'stale-leader':
       return whyLeadsNow(context, slot);
     case 'candidate':
     case 'pre-candidate': {
-      const began = context.index.lastRaft(context.end, slot.actor, [what === 'candidate' ? 'became-candidate' : 'became-pre-candidate']);
-      return { reasons: [...campaignBallots(context, slot), ...whyCampaign(context, slot.actor, context.end)], root: began?.known };
+      const began = context.index.lastRaft(context.end, slot.actor, [
+        what === 'candidate' ? 'became-candidate' : 'became-pre-candidate',
+      ]);
+      return {
+        reasons: [
+          ...campaignBallots(context, slot),
+          ...whyCampaign(context, slot.actor, context.end),
+        ],
+        root: began?.known,
+      };
     }
     case 'leaderless':
       return { reasons: whyNoLeader(context, slot), root: undefined };
@@ -222,20 +345,51 @@ async function memberReasons(
         context.end,
         slot.actor,
         ['leader-found', 'became-follower'],
-        (event) => event.term === term && (event.type === 'leader-found' ? event.leader : event.lead) === lead,
+        (event) =>
+          event.term === term &&
+          (event.type === 'leader-found' ? event.leader : event.lead) === lead,
       );
       const follows =
         lead === NO_NODE
           ? []
-          : [about({ type: 'follows', member: slot.name, leader: context.actorNames.nodeName(lead), term } as const, found?.known)];
+          : [
+              about(
+                {
+                  type: 'follows',
+                  member: slot.name,
+                  leader: context.actorNames.nodeName(lead),
+                  term,
+                } as const,
+                found?.known,
+              ),
+            ];
       const led = context.index.lastRaft(context.end, slot.actor, ['became-leader']);
       const fell =
         led === undefined
           ? undefined
-          : context.index.lastRaft(context.end, slot.actor, ['became-follower'], (_event, known) => known.place > led.known.place);
-      const after = fell === undefined ? [] : [...happened(context, fell.known), ...whySteppedDown(context, fell.known, fell.event)];
-      const won = lead === NO_NODE ? undefined : await winOf(context, term, simMemberOfId(context, lead)?.actor);
-      return { reasons: [...behind, ...follows, ...after, ...(won === undefined ? [] : happened(won.q, won.known))], root: found?.known };
+          : context.index.lastRaft(
+              context.end,
+              slot.actor,
+              ['became-follower'],
+              (_event, known) => known.place > led.known.place,
+            );
+      const after =
+        fell === undefined
+          ? []
+          : [...happened(context, fell.known), ...whySteppedDown(context, fell.known, fell.event)];
+      const won =
+        lead === NO_NODE
+          ? undefined
+          : await winOf(context, term, simMemberOfId(context, lead)?.actor);
+      return {
+        reasons: [
+          ...behind,
+          ...follows,
+          ...after,
+          ...(won === undefined ? [] : happened(won.q, won.known)),
+        ],
+        root: found?.known,
+      };
     }
   }
 }
@@ -247,16 +401,32 @@ export function whyLink(context: ExplainContext, from: string, to: string): Answ
   const cut = cutBefore(context, a.actor, b.actor, context.end);
   const { links } = context.run.sim.core;
   const link = links.find(a.actor, b.actor);
-  const changed = context.index.lastTrace(context.end, ['link-changed'], (event) => event.from === a.actor && event.to === b.actor);
+  const changed = context.index.lastTrace(
+    context.end,
+    ['link-changed'],
+    (event) => event.from === a.actor && event.to === b.actor,
+  );
   const isChanged = link !== undefined && !isPlain({ ...link, cut: false });
   const blocked = links.isCut(a.actor, b.actor);
-  const question: WhyQuestion = { type: 'link', from, to, state: blocked ? 'cut' : isChanged ? 'changed' : 'whole' };
+  const question: WhyQuestion = {
+    type: 'link',
+    from,
+    to,
+    state: blocked ? 'cut' : isChanged ? 'changed' : 'whole',
+  };
   const reasons = [
-    ...(blocked ? [state(context, { type: 'blocked', from, to }, cut.known), ...happened(context, cut.known)] : []),
-    ...(isChanged && changed !== undefined
-      ? [about({ type: 'link-setting', from, to, setting: changed.event.setting }, changed.known), ...happened(context, changed.known)]
+    ...(blocked
+      ? [state(context, { type: 'blocked', from, to }, cut.known), ...happened(context, cut.known)]
       : []),
-    ...[a, b].filter((slot) => slot.life !== 'up').flatMap((slot) => happened(context, lifeBefore(context, slot.actor, context.end).known)),
+    ...(isChanged && changed !== undefined
+      ? [
+          about({ type: 'link-setting', from, to, setting: changed.event.setting }, changed.known),
+          ...happened(context, changed.known),
+        ]
+      : []),
+    ...[a, b]
+      .filter((slot) => slot.life !== 'up')
+      .flatMap((slot) => happened(context, lifeBefore(context, slot.actor, context.end).known)),
   ];
   return { question, reasons, root: cut.known ?? changed?.known };
 }

@@ -11,7 +11,13 @@ import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
-import { isTrace, type EventIndex, type Found, type IndexedEvent, type TraceOf } from '#runtime/explain/event-index.ts';
+import {
+  isTrace,
+  type EventIndex,
+  type Found,
+  type IndexedEvent,
+  type TraceOf,
+} from '#runtime/explain/event-index.ts';
 import type { TraceWindow } from '#runtime/explain/trace-window.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
@@ -63,13 +69,21 @@ export const about = (fact: WhyFact, known: IndexedEvent | undefined): WhyReason
  * How something stands at the instant of the question, or stood when an event came.
  * @param known what made it so
  */
-export const state = (context: ExplainContext, fact: WhyFact, known?: IndexedEvent, when?: IndexedEvent): WhyReason => ({
+export const state = (
+  context: ExplainContext,
+  fact: WhyFact,
+  known?: IndexedEvent,
+  when?: IndexedEvent,
+): WhyReason => ({
   ...about(fact, known),
   of: when?.at ?? context.now,
 });
 
 /** The event as the feed tells it, if the feed does. */
-export function happened(context: ExplainContext, known: IndexedEvent | undefined): readonly WhyReason[] {
+export function happened(
+  context: ExplainContext,
+  known: IndexedEvent | undefined,
+): readonly WhyReason[] {
   const item = known === undefined ? undefined : context.index.itemOf(known.id);
   return item === undefined ? [] : [about({ type: 'happened', item }, known)];
 }
@@ -77,11 +91,16 @@ export function happened(context: ExplainContext, known: IndexedEvent | undefine
 export const slots = (context: ExplainContext): readonly SimMember[] => context.run.sim.core.slots;
 export const simMemberNamed = (context: ExplainContext, name: string): SimMember | undefined =>
   slots(context).find((slot) => slot.name === name);
-export const simMemberAt = (context: ExplainContext, actor: number): SimMember | undefined => slots(context)[actor - 1];
-export const simMemberOfId = (context: ExplainContext, id: NodeId): SimMember | undefined => context.run.sim.core.slotById.get(id);
-export const nameOf = (context: ExplainContext, actor: number): string => context.actorNames.actorName(actor);
-export const idName = (context: ExplainContext, id: bigint): string => context.actorNames.nodeName(nodeId(id));
-export const ticksToMicros = (context: ExplainContext, ticks: number): number => ticks * context.actorNames.heartbeatMicros;
+export const simMemberAt = (context: ExplainContext, actor: number): SimMember | undefined =>
+  slots(context)[actor - 1];
+export const simMemberOfId = (context: ExplainContext, id: NodeId): SimMember | undefined =>
+  context.run.sim.core.slotById.get(id);
+export const nameOf = (context: ExplainContext, actor: number): string =>
+  context.actorNames.actorName(actor);
+export const idName = (context: ExplainContext, id: bigint): string =>
+  context.actorNames.nodeName(nodeId(id));
+export const ticksToMicros = (context: ExplainContext, ticks: number): number =>
+  ticks * context.actorNames.heartbeatMicros;
 
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
@@ -93,7 +112,10 @@ export interface Voters {
 
 /** The voters by a member's configuration, at the instant of the question or as it was at a place of the trace. */
 export function votersOf(context: ExplainContext, slot: SimMember, place = context.end): Voters {
-  const changed = place === context.end ? undefined : context.index.lastRaft(place, slot.actor, ['switched-to-configuration']);
+  const changed =
+    place === context.end
+      ? undefined
+      : context.index.lastRaft(place, slot.actor, ['switched-to-configuration']);
   const ids = changed?.event.config.voters ?? slot.status?.voters ?? [];
   return { slots: ids.flatMap((id) => simMemberOfId(context, id) ?? []), count: ids.length };
 }
@@ -106,7 +128,10 @@ export function leaderOf(context: ExplainContext): SimMember | undefined {
 }
 
 /** What a member says of its core; undefined if it does not run. */
-export async function askRaft(context: ExplainContext, slot: SimMember): Promise<RaftAnswer | undefined> {
+export async function askRaft(
+  context: ExplainContext,
+  slot: SimMember,
+): Promise<RaftAnswer | undefined> {
   const answer = await context.run.ask(slot.actor, { type: 'raft' });
   return answer === undefined ? undefined : (answer as unknown as RaftAnswer); // the member's own type, of the same build
 }
@@ -139,11 +164,16 @@ const lossOf = (text: string): 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' =>
   text === 'cut' || text === 'loss' || text === 'dead' || text === 'tls' ? text : 'dropped';
 
 /** The journey as a reason. */
-export function journeyFact(context: ExplainContext, { sent, kind, from, to, end }: Journey): WhyFact {
+export function journeyFact(
+  context: ExplainContext,
+  { sent, kind, from, to, end }: Journey,
+): WhyFact {
   const names = { kind, from: nameOf(context, from), to: nameOf(context, to) };
-  if (end === undefined) return { type: 'message', ...names, state: 'travels', micros: undefined, loss: undefined };
+  if (end === undefined)
+    return { type: 'message', ...names, state: 'travels', micros: undefined, loss: undefined };
   const micros = end.known.at - sent.at;
-  if (end.event.type === 'message-delivered') return { type: 'message', ...names, state: 'arrived', micros, loss: undefined };
+  if (end.event.type === 'message-delivered')
+    return { type: 'message', ...names, state: 'arrived', micros, loss: undefined };
   return { type: 'message', ...names, state: 'lost', micros, loss: lossOf(end.event.reason) };
 }
 

@@ -2,7 +2,16 @@
 
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
 import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
-import { about, happened, leaderOf, nameOf, simMemberNamed, slots, state, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  about,
+  happened,
+  leaderOf,
+  nameOf,
+  simMemberNamed,
+  slots,
+  state,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { commitOf, whyCommitted } from '#runtime/explain/replication.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -17,7 +26,9 @@ interface Answer {
 /** The member whose store speaks for the cluster: the leader's, or that of the one that applied most. */
 function speaker(context: ExplainContext): SimMember | undefined {
   const up = slots(context).filter((slot) => slot.life === 'up' && slot.status !== undefined);
-  return leaderOf(context) ?? up.sort((a, b) => (b.status?.applied ?? 0) - (a.status?.applied ?? 0))[0];
+  return (
+    leaderOf(context) ?? up.sort((a, b) => (b.status?.applied ?? 0) - (a.status?.applied ?? 0))[0]
+  );
 }
 
 /** Which request gave a key its value. */
@@ -26,7 +37,13 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
   const slot = speaker(context);
   if (slot === undefined) return { question, reasons: [], root: undefined };
   const bytes = utf8(key);
-  const answer = await context.run.ask(slot.actor, { type: 'keys', key: bytes, rangeEnd: new Uint8Array(0), revision: 0, limit: 1 });
+  const answer = await context.run.ask(slot.actor, {
+    type: 'keys',
+    key: bytes,
+    rangeEnd: new Uint8Array(0),
+    revision: 0,
+    limit: 1,
+  });
   const found = (answer as unknown as KeysAnswer | undefined)?.keys[0]; // the member's own type, of the same build
   const value = found === undefined ? undefined : fromUtf8(found.value);
   const now = state(context, {
@@ -41,7 +58,9 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
   const applied = context.index.lastTrace(
     context.end,
     ['applied'],
-    (event, known) => known.actor === slot.actor && (found === undefined ? toHex(event.key) === hex : event.revision === found.modRevision),
+    (event, known) =>
+      known.actor === slot.actor &&
+      (found === undefined ? toHex(event.key) === hex : event.revision === found.modRevision),
   );
   if (applied === undefined) return { question, reasons: [now], root: undefined };
   const commit = commitOf(context, applied.event.index);
@@ -62,31 +81,66 @@ export async function whyLease(context: ExplainContext, lease: string): Promise<
   const slot = speaker(context);
   if (slot === undefined) return { question, reasons: [], root: undefined };
   const answer = await context.run.ask(slot.actor, { type: 'leases' });
-  const found = (answer as unknown as LeasesAnswer | undefined)?.leases.find(({ id }) => id.toString(16) === lease.replace(/^0+/, '')); // as above
+  const found = (answer as unknown as LeasesAnswer | undefined)?.leases.find(
+    ({ id }) => id.toString(16) === lease.replace(/^0+/, ''),
+  ); // as above
   if (found === undefined)
-    return { question, reasons: [state(context, { type: 'lease-gone', lease, member: slot.name })], root: undefined };
+    return {
+      question,
+      reasons: [state(context, { type: 'lease-gone', lease, member: slot.name })],
+      root: undefined,
+    };
   const fact = {
     type: 'lease-state',
     lease,
     member: slot.name,
     ttlSeconds: Number(found.ttl),
-    leftMicros: found.expiresAt === undefined ? undefined : Math.max(0, found.expiresAt - context.now),
+    leftMicros:
+      found.expiresAt === undefined ? undefined : Math.max(0, found.expiresAt - context.now),
     keys: found.keys.map((key) => fromUtf8(key)),
   } as const;
   return { question, reasons: [state(context, fact)], root: undefined };
 }
 
 /** Why a watch is open, or ended. */
-export function whyWatch(context: ExplainContext, member: string, client: string, call: number, watch: number): Answer | undefined {
+export function whyWatch(
+  context: ExplainContext,
+  member: string,
+  client: string,
+  call: number,
+  watch: number,
+): Answer | undefined {
   const slot = simMemberNamed(context, member);
-  const isIt = (event: { readonly client: number; readonly call: number; readonly watch: number }): boolean =>
+  const isIt = (event: {
+    readonly client: number;
+    readonly call: number;
+    readonly watch: number;
+  }): boolean =>
     nameOf(context, event.client) === client && event.call === call && event.watch === watch;
-  const created = context.index.lastTrace(context.end, ['watch-created'], (event, known) => known.actor === slot?.actor && isIt(event));
-  const cancelled = context.index.lastTrace(context.end, ['watch-cancelled'], (event, known) => known.actor === slot?.actor && isIt(event));
+  const created = context.index.lastTrace(
+    context.end,
+    ['watch-created'],
+    (event, known) => known.actor === slot?.actor && isIt(event),
+  );
+  const cancelled = context.index.lastTrace(
+    context.end,
+    ['watch-cancelled'],
+    (event, known) => known.actor === slot?.actor && isIt(event),
+  );
   const label = created === undefined ? '' : fromUtf8(created.event.key);
-  const question: WhyQuestion = { type: 'watch', client, label, state: cancelled === undefined ? 'open' : 'cancelled' };
-  if (cancelled !== undefined) return { question, reasons: whyWatchEnded(context, cancelled.known), root: cancelled.known };
-  const told = context.index.lastTrace(context.end, ['watch-delivered'], (event, known) => known.actor === slot?.actor && isIt(event));
+  const question: WhyQuestion = {
+    type: 'watch',
+    client,
+    label,
+    state: cancelled === undefined ? 'open' : 'cancelled',
+  };
+  if (cancelled !== undefined)
+    return { question, reasons: whyWatchEnded(context, cancelled.known), root: cancelled.known };
+  const told = context.index.lastTrace(
+    context.end,
+    ['watch-delivered'],
+    (event, known) => known.actor === slot?.actor && isIt(event),
+  );
   return {
     question,
     reasons: [...happened(context, created?.known), ...happened(context, told?.known)],
@@ -101,7 +155,11 @@ export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): rea
   const created = context.index.lastTrace(
     known.place,
     ['watch-created'],
-    (event, each) => each.actor === known.actor && event.client === client && event.call === call && event.watch === watch,
+    (event, each) =>
+      each.actor === known.actor &&
+      event.client === client &&
+      event.call === call &&
+      event.watch === watch,
   );
   const member = nameOf(context, known.actor);
   const from =
@@ -109,7 +167,12 @@ export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): rea
       ? []
       : [
           about(
-            { type: 'watch-from', member, key: fromUtf8(created.event.key), revision: created.event.startRevision } as const,
+            {
+              type: 'watch-from',
+              member,
+              key: fromUtf8(created.event.key),
+              revision: created.event.startRevision,
+            } as const,
             created.known,
           ),
         ];
@@ -120,8 +183,13 @@ export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): rea
       (event, each) => each.actor === known.actor && /compact/.test(event.what),
     );
     const revision = slots(context)[known.actor - 1]?.status?.compactRevision ?? 0;
-    return [...from, about({ type: 'compacted', member, revision }, compaction?.known), ...happened(context, compaction?.known)];
+    return [
+      ...from,
+      about({ type: 'compacted', member, revision }, compaction?.known),
+      ...happened(context, compaction?.known),
+    ];
   }
-  if (reason === '') return [...from, about({ type: 'closed-by-client', client: nameOf(context, client) }, known)];
+  if (reason === '')
+    return [...from, about({ type: 'closed-by-client', client: nameOf(context, client) }, known)];
   return [...from, about({ type: 'server-refused', text: reason }, known)];
 }

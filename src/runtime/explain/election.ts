@@ -24,7 +24,11 @@ import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
 
 /** Why a member called an election: its timer, what it last heard, and why no more came. */
-export function whyCampaign(context: ExplainContext, actor: number, place: number): readonly WhyReason[] {
+export function whyCampaign(
+  context: ExplainContext,
+  actor: number,
+  place: number,
+): readonly WhyReason[] {
   const member = nameOf(context, actor);
   const started = context.index.lastRaft(place, actor, ['election-started']);
   if (started === undefined) return [];
@@ -44,18 +48,31 @@ export function whyCampaign(context: ExplainContext, actor: number, place: numbe
 }
 
 /** What a member had last heard of a leader when an event came, or has now, and why no more came. */
-export function whySilent(context: ExplainContext, actor: number, when: IndexedEvent | undefined): readonly WhyReason[] {
+export function whySilent(
+  context: ExplainContext,
+  actor: number,
+  when: IndexedEvent | undefined,
+): readonly WhyReason[] {
   const member = nameOf(context, actor);
   const place = when?.place ?? context.end;
   const heard = lastHeard(context, actor, place);
-  const began = context.index.lastTrace(place, ['member-started'], (event) => event.member === actor)?.known;
+  const began = context.index.lastTrace(
+    place,
+    ['member-started'],
+    (event) => event.member === actor,
+  )?.known;
   if (began !== undefined && (heard === undefined || heard.place < began.place))
     return [state(context, { type: 'never-heard', member }, began, when)];
   // Who began before everything that is remembered may have heard of one.
   if (heard === undefined || !isTrace(heard, ['message-delivered'])) return [];
   const speaker = heard.trace.from;
   const leader = nameOf(context, speaker);
-  const last = state(context, { type: 'last-heard', member, leader, before: (when?.at ?? context.now) - heard.at }, heard, when);
+  const last = state(
+    context,
+    { type: 'last-heard', member, leader, before: (when?.at ?? context.now) - heard.at },
+    heard,
+    when,
+  );
   const { reason, known } = silenceOf(context, speaker, actor, place);
   const silent = (why: SilenceReason, since: IndexedEvent | undefined): readonly WhyReason[] => [
     last,
@@ -63,8 +80,15 @@ export function whySilent(context: ExplainContext, actor: number, when: IndexedE
     ...happened(context, since),
   ];
   if (reason !== 'unknown') return silent(reason, known);
-  const stopped = context.index.lastRaft(place, speaker, ['became-follower', 'became-candidate', 'became-pre-candidate', 'became-leader']);
-  return stopped === undefined || stopped.event.type === 'became-leader' ? [last] : silent('not-leading', stopped.known);
+  const stopped = context.index.lastRaft(place, speaker, [
+    'became-follower',
+    'became-candidate',
+    'became-pre-candidate',
+    'became-leader',
+  ]);
+  return stopped === undefined || stopped.event.type === 'became-leader'
+    ? [last]
+    : silent('not-leading', stopped.known);
 }
 
 /** Voters by the configuration that a member had when an event of it came. */
@@ -83,12 +107,19 @@ export interface Win {
  * The event that made somebody leader of a term; where the trace is forgotten, its instant is played again for that.
  * @param winner whose win it is: where a rule is broken, a term may have two. Undefined: whoever won last
  */
-export async function winOf(context: ExplainContext, term: number, winner?: number): Promise<Win | undefined> {
+export async function winOf(
+  context: ExplainContext,
+  term: number,
+  winner?: number,
+): Promise<Win | undefined> {
   const find = (at: ExplainContext): IndexedEvent | undefined =>
     at.index.lastOf(
       at.end,
       ['became-leader'],
-      (known) => isRaft(known, ['became-leader']) && known.raft.term === term && (winner === undefined || known.actor === winner),
+      (known) =>
+        isRaft(known, ['became-leader']) &&
+        known.raft.term === term &&
+        (winner === undefined || known.actor === winner),
     );
   const here = find(context);
   if (here !== undefined) return { q: context, known: here };
@@ -112,24 +143,37 @@ export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly W
   const majority =
     counted === undefined || of === 0
       ? []
-      : [about({ type: 'majority', have: counted.event.granted, needed: majorityOf(of), of }, counted.known)];
-  const received = context.index.between(asked?.known.place ?? won.place, won.place).flatMap((known) =>
-    known.actor === won.actor && isRaft(known, ['vote-received']) && known.raft.message === 'MsgVoteResp'
-      ? [
+      : [
           about(
-            {
-              type: 'ballot',
-              voter: idName(context, known.raft.peer),
-              candidate: nameOf(context, won.actor),
-              granted: !known.raft.rejected,
-              pre: false,
-            },
-            castBehind(context, known),
+            { type: 'majority', have: counted.event.granted, needed: majorityOf(of), of },
+            counted.known,
           ),
-        ]
-      : [],
-  );
-  return [...majority, ...received, ...whyCampaign(context, won.actor, asked?.known.place ?? won.place)];
+        ];
+  const received = context.index
+    .between(asked?.known.place ?? won.place, won.place)
+    .flatMap((known) =>
+      known.actor === won.actor &&
+      isRaft(known, ['vote-received']) &&
+      known.raft.message === 'MsgVoteResp'
+        ? [
+            about(
+              {
+                type: 'ballot',
+                voter: idName(context, known.raft.peer),
+                candidate: nameOf(context, won.actor),
+                granted: !known.raft.rejected,
+                pre: false,
+              },
+              castBehind(context, known),
+            ),
+          ]
+        : [],
+    );
+  return [
+    ...majority,
+    ...received,
+    ...whyCampaign(context, won.actor, asked?.known.place ?? won.place),
+  ];
 }
 
 /** The event at which a vote that was received was given. */
@@ -137,7 +181,14 @@ function castBehind(context: ExplainContext, received: IndexedEvent): IndexedEve
   const delivered = context.index.get(received.cause);
   if (delivered === undefined || !isTrace(delivered, ['message-delivered'])) return received;
   const candidate = simMemberAt(context, received.actor)?.status?.id;
-  return context.index.lastRaft(delivered.place, delivered.trace.from, BALLOTS, (event) => event.peer === candidate)?.known ?? received;
+  return (
+    context.index.lastRaft(
+      delivered.place,
+      delivered.trace.from,
+      BALLOTS,
+      (event) => event.peer === candidate,
+    )?.known ?? received
+  );
 }
 
 /** Why a member became a candidate: the pre-vote that it won, and why it asked. */
@@ -152,13 +203,27 @@ export function whyCandidate(context: ExplainContext, known: IndexedEvent): read
   const voters = countAt(context, known);
   const won =
     isOwn && voters > 0
-      ? [about({ type: 'pre-vote-won', member: nameOf(context, known.actor), granted: counted.event.granted, voters }, counted.known)]
+      ? [
+          about(
+            {
+              type: 'pre-vote-won',
+              member: nameOf(context, known.actor),
+              granted: counted.event.granted,
+              voters,
+            },
+            counted.known,
+          ),
+        ]
       : [];
   return [...won, ...whyCampaign(context, known.actor, known.place)];
 }
 
 /** Why a leader leads no more. */
-export function whySteppedDown(context: ExplainContext, known: IndexedEvent, event: RaftOf<'became-follower'>): readonly WhyReason[] {
+export function whySteppedDown(
+  context: ExplainContext,
+  known: IndexedEvent,
+  event: RaftOf<'became-follower'>,
+): readonly WhyReason[] {
   if (event.reason === 'quorum-not-active') {
     const check = context.index.lastRaft(known.place, known.actor, ['quorum-not-active']);
     const leader = simMemberAt(context, known.actor);
@@ -166,14 +231,27 @@ export function whySteppedDown(context: ExplainContext, known: IndexedEvent, eve
     const voters = votersOf(context, leader, known.place);
     // A learner that was heard does not count.
     const heard = check.event.active.map((id) => idName(context, id));
-    const active = heard.filter((name) => name !== leader.name && voters.slots.some((slot) => slot.name === name));
+    const active = heard.filter(
+      (name) => name !== leader.name && voters.slots.some((slot) => slot.name === name),
+    );
     const silent = voters.slots
       .filter((slot) => slot !== leader && !active.includes(slot.name))
       .map((slot) => {
         const silence = silenceOf(context, slot.actor, known.actor, known.place);
-        return state(context, { type: 'silent', member: slot.name, to: leader.name, reason: silence.reason }, silence.known, known);
+        return state(
+          context,
+          { type: 'silent', member: slot.name, to: leader.name, reason: silence.reason },
+          silence.known,
+          known,
+        );
       });
-    const facts = { type: 'quorum-check', member: leader.name, active, needed: majorityOf(voters.count), of: voters.count } as const;
+    const facts = {
+      type: 'quorum-check',
+      member: leader.name,
+      active,
+      needed: majorityOf(voters.count),
+      of: voters.count,
+    } as const;
     return [about(facts, check.known), ...silent];
   }
   return whyNewerTerm(context, known);
@@ -185,9 +263,16 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
   if (higher === undefined || higher.known.cause !== known.cause) return [];
   const { peer, messageTerm, term } = higher.event;
   const delivered = context.index.get(higher.known.cause);
-  const sent = delivered !== undefined && isTrace(delivered, ['message-delivered']) ? context.index.get(delivered.trace.sent) : undefined;
-  const kind = sent !== undefined && isTrace(sent, ['message-sent']) ? sentKind(sent.trace) : undefined;
-  const reason = about({ type: 'newer-term', from: idName(context, peer), term: messageTerm, own: term, kind }, higher.known);
+  const sent =
+    delivered !== undefined && isTrace(delivered, ['message-delivered'])
+      ? context.index.get(delivered.trace.sent)
+      : undefined;
+  const kind =
+    sent !== undefined && isTrace(sent, ['message-sent']) ? sentKind(sent.trace) : undefined;
+  const reason = about(
+    { type: 'newer-term', from: idName(context, peer), term: messageTerm, own: term, kind },
+    higher.known,
+  );
   const other = simMemberOfId(context, nodeId(peer));
   if (other === undefined) return [reason];
   const role = context.index.lastRaft(
@@ -196,5 +281,9 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
     ['became-candidate', 'became-leader'],
     (event) => event.term === messageTerm,
   );
-  return [reason, ...happened(context, role?.known), ...(role === undefined ? [] : whyCampaign(context, other.actor, role.known.place))];
+  return [
+    reason,
+    ...happened(context, role?.known),
+    ...(role === undefined ? [] : whyCampaign(context, other.actor, role.known.place)),
+  ];
 }

@@ -69,7 +69,15 @@ export class EventIndex implements EventListener {
 
   add(event: TraceEvent, label: string): void {
     if (event.type === 'raft') return;
-    this.#push({ id: event.id, cause: event.cause, at: event.at, ...this.#place(event.id), label, trace: event, raft: undefined });
+    this.#push({
+      id: event.id,
+      cause: event.cause,
+      at: event.at,
+      ...this.#place(event.id),
+      label,
+      trace: event,
+      raft: undefined,
+    });
   }
 
   addRaft(id: EventId, at: number, event: RaftEvent, cause: EventId, label: string): void {
@@ -116,7 +124,11 @@ export class EventIndex implements EventListener {
   }
 
   /** The same among events of some types: one that never came is not looked for through the whole trace. */
-  lastOf(before: number, types: readonly (TraceKind | RaftEventType)[], holds: (known: IndexedEvent) => boolean): IndexedEvent | undefined {
+  lastOf(
+    before: number,
+    types: readonly (TraceKind | RaftEventType)[],
+    holds: (known: IndexedEvent) => boolean,
+  ): IndexedEvent | undefined {
     let found: IndexedEvent | undefined;
     for (const type of types) {
       const list = this.#byType.get(type) ?? [];
@@ -135,7 +147,11 @@ export class EventIndex implements EventListener {
     types: readonly K[],
     holds: (event: TraceOf<K>, known: IndexedEvent) => boolean = () => true,
   ): Found<TraceOf<K>> | undefined {
-    const known = this.lastOf(before, types, (each) => isTrace(each, types) && holds(each.trace, each));
+    const known = this.lastOf(
+      before,
+      types,
+      (each) => isTrace(each, types) && holds(each.trace, each),
+    );
     return known !== undefined && isTrace(known, types) ? { known, event: known.trace } : undefined;
   }
 
@@ -146,7 +162,11 @@ export class EventIndex implements EventListener {
     types: readonly K[],
     holds: (event: RaftOf<K>, known: IndexedEvent) => boolean = () => true,
   ): Found<RaftOf<K>> | undefined {
-    const known = this.lastOf(before, types, (each) => each.actor === actor && isRaft(each, types) && holds(each.raft, each));
+    const known = this.lastOf(
+      before,
+      types,
+      (each) => each.actor === actor && isRaft(each, types) && holds(each.raft, each),
+    );
     return known !== undefined && isRaft(known, types) ? { known, event: known.raft } : undefined;
   }
 
@@ -168,7 +188,10 @@ function append<K>(lists: Map<K, IndexedEvent[]>, key: K, known: IndexedEvent): 
 }
 
 /** How many events at the beginning of a list `holds` accepts, if it accepts none after them. */
-function countWhile(list: readonly IndexedEvent[], holds: (known: IndexedEvent) => boolean): number {
+function countWhile(
+  list: readonly IndexedEvent[],
+  holds: (known: IndexedEvent) => boolean,
+): number {
   let [lo, hi] = [0, list.length];
   while (lo < hi) {
     const middle = (lo + hi) >> 1;

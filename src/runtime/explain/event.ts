@@ -1,11 +1,36 @@
 /** Why an event of the trace happened: what its kind has to say, and the chain of its causes. */
 
-import { about, happened, idName, journeyOf, journeyReason, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
-import { isTrace, type IndexedEvent, type KnownRaft, type KnownTrace } from '#runtime/explain/event-index.ts';
-import { whyCandidate, whyCampaign, whyLeads, whyNewerTerm, whySilent, whySteppedDown } from '#runtime/explain/election.ts';
+import {
+  about,
+  happened,
+  idName,
+  journeyOf,
+  journeyReason,
+  nameOf,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
+import {
+  isTrace,
+  type IndexedEvent,
+  type KnownRaft,
+  type KnownTrace,
+} from '#runtime/explain/event-index.ts';
+import {
+  whyCandidate,
+  whyCampaign,
+  whyLeads,
+  whyNewerTerm,
+  whySilent,
+  whySteppedDown,
+} from '#runtime/explain/election.ts';
 import { whyGranted, whyRefused } from '#runtime/explain/ballots.ts';
 import { whyLost } from '#runtime/explain/message.ts';
-import { whyAppendRefused, whyCommitted, whyConflict, whySnapshot } from '#runtime/explain/replication.ts';
+import {
+  whyAppendRefused,
+  whyCommitted,
+  whyConflict,
+  whySnapshot,
+} from '#runtime/explain/replication.ts';
 import { whyWatchEnded } from '#runtime/explain/data.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
@@ -21,7 +46,9 @@ function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyRea
   const { raft } = known;
   switch (raft.type) {
     case 'election-started':
-      return raft.reason === 'timeout' ? whySilent(context, known.actor, known) : whyCampaign(context, known.actor, known.place + 1);
+      return raft.reason === 'timeout'
+        ? whySilent(context, known.actor, known)
+        : whyCampaign(context, known.actor, known.place + 1);
     case 'became-pre-candidate':
       return whyCampaign(context, known.actor, known.place);
     case 'became-candidate':
@@ -38,7 +65,8 @@ function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyRea
     case 'vote-ignored-in-lease':
       return whyRefused(context, known, raft);
     case 'commit-advanced':
-      if (raft.reason === 'quorum') return whyCommitted(context, { known, event: raft }, raft.index);
+      if (raft.reason === 'quorum')
+        return whyCommitted(context, { known, event: raft }, raft.index);
       return [];
     case 'append-rejected':
     case 'append-rejection-received':
@@ -48,9 +76,20 @@ function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyRea
     case 'snapshot-sent':
       return whySnapshot(context, known, raft);
     case 'leader-found': {
-      const won = context.index.last(known.place, (each) => each.raft?.type === 'became-leader' && each.raft.term === raft.term);
+      const won = context.index.last(
+        known.place,
+        (each) => each.raft?.type === 'became-leader' && each.raft.term === raft.term,
+      );
       return [
-        about({ type: 'follows', member: nameOf(context, known.actor), leader: idName(context, raft.leader), term: raft.term }, known),
+        about(
+          {
+            type: 'follows',
+            member: nameOf(context, known.actor),
+            leader: idName(context, raft.leader),
+            term: raft.term,
+          },
+          known,
+        ),
         ...happened(context, won),
       ];
     }
@@ -70,7 +109,12 @@ function traceReasons(context: ExplainContext, known: KnownTrace): readonly WhyR
     case 'watch-cancelled':
       return whyWatchEnded(context, known);
     case 'member-crashed':
-      return [about({ type: 'crash', member: nameOf(context, event.member), reason: event.reason }, known)];
+      return [
+        about(
+          { type: 'crash', member: nameOf(context, event.member), reason: event.reason },
+          known,
+        ),
+      ];
     default:
       return [];
   }
@@ -81,7 +125,11 @@ export function chainOf(context: ExplainContext, root: IndexedEvent): readonly W
   const chain: WhyReason[] = [];
   const seen = new Set<number>([root.id]);
   let from: IndexedEvent = root;
-  for (let known = context.index.get(root.cause); known !== undefined && chain.length < CHAIN_MAX; known = context.index.get(known.cause)) {
+  for (
+    let known = context.index.get(root.cause);
+    known !== undefined && chain.length < CHAIN_MAX;
+    known = context.index.get(known.cause)
+  ) {
     if (seen.has(known.id)) break;
     seen.add(known.id);
     chain.push(...linkOf(context, known, from));
@@ -91,7 +139,11 @@ export function chainOf(context: ExplainContext, root: IndexedEvent): readonly W
 }
 
 /** A cause as the chain tells it; a message is told once, by its sending. */
-function linkOf(context: ExplainContext, known: IndexedEvent, effect: IndexedEvent): readonly WhyReason[] {
+function linkOf(
+  context: ExplainContext,
+  known: IndexedEvent,
+  effect: IndexedEvent,
+): readonly WhyReason[] {
   if (isTrace(known, ['message-sent'])) {
     const journey = journeyOf(context, known);
     return journey === undefined ? [] : [journeyReason(context, journey)];

@@ -26,18 +26,36 @@ interface Part {
 }
 
 /** Why it is as it is; the cluster if nothing is selected. */
-async function whyOf(context: ExplainContext, selection: Selection | undefined): Promise<WhyAnswer> {
+async function whyOf(
+  context: ExplainContext,
+  selection: Selection | undefined,
+): Promise<WhyAnswer> {
   const part = (await partOf(context, selection)) ??
-    (await forgottenPart(context, selection)) ?? { question: { type: 'forgotten' }, reasons: [], root: undefined };
+    (await forgottenPart(context, selection)) ?? {
+      question: { type: 'forgotten' },
+      reasons: [],
+      root: undefined,
+    };
   // What is said of the instant that is shown needs no date.
-  const reasons = distinct(part.reasons).map((reason) => (reason.of === context.now ? { ...reason, of: undefined } : reason));
-  const known = new Set(reasons.filter(({ fact }) => fact.type === 'happened').map(({ event }) => event));
+  const reasons = distinct(part.reasons).map((reason) =>
+    reason.of === context.now ? { ...reason, of: undefined } : reason,
+  );
+  const known = new Set(
+    reasons.filter(({ fact }) => fact.type === 'happened').map(({ event }) => event),
+  );
   const chain =
-    part.root === undefined ? [] : distinct(chainOf(part.rootIn ?? context, part.root)).filter(({ event }) => !known.has(event));
+    part.root === undefined
+      ? []
+      : distinct(chainOf(part.rootIn ?? context, part.root)).filter(
+          ({ event }) => !known.has(event),
+        );
   return { question: part.question, reasons, chain };
 }
 
-async function partOf(context: ExplainContext, selection: Selection | undefined): Promise<Part | undefined> {
+async function partOf(
+  context: ExplainContext,
+  selection: Selection | undefined,
+): Promise<Part | undefined> {
   switch (selection?.type) {
     case undefined:
       return whyCluster(context);
@@ -69,8 +87,16 @@ async function partOf(context: ExplainContext, selection: Selection | undefined)
 }
 
 /** An event that is not remembered is asked about at its instant, which is played again for that. */
-async function forgottenPart(context: ExplainContext, selection: Selection | undefined): Promise<Part | undefined> {
-  if (selection?.type !== 'event' || context.index.get(selection.id) !== undefined || selection.at > context.now) return undefined;
+async function forgottenPart(
+  context: ExplainContext,
+  selection: Selection | undefined,
+): Promise<Part | undefined> {
+  if (
+    selection?.type !== 'event' ||
+    context.index.get(selection.id) !== undefined ||
+    selection.at > context.now
+  )
+    return undefined;
   const then = await context.earlier(selection.at);
   return then && whyEvent(then, selection.id);
 }
@@ -96,26 +122,44 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Part | und
  * the feed tells of the same step, as its cause, or else as the member at which it happened.
  */
 async function whyUntold(context: ExplainContext, known: IndexedEvent): Promise<Part | undefined> {
-  if (isTrace(known, ['message-delivered', 'message-lost'])) return whyEvent(context, known.trace.sent);
+  if (isTrace(known, ['message-delivered', 'message-lost']))
+    return whyEvent(context, known.trace.sent);
   const call = callBehind(context, known);
   if (call !== undefined) return whyRequest(context, call.id);
   const told = context.index
     .effectsOf(known.cause)
-    .findLast(({ id, actor, at }) => actor === known.actor && at === known.at && context.index.itemOf(id) !== undefined);
-  const actor = known.trace !== undefined && 'member' in known.trace ? known.trace.member : known.actor;
-  return (await whyEvent(context, told?.id ?? known.cause)) ?? whyMember(context, nameOf(context, actor));
+    .findLast(
+      ({ id, actor, at }) =>
+        actor === known.actor && at === known.at && context.index.itemOf(id) !== undefined,
+    );
+  const actor =
+    known.trace !== undefined && 'member' in known.trace ? known.trace.member : known.actor;
+  return (
+    (await whyEvent(context, told?.id ?? known.cause)) ?? whyMember(context, nameOf(context, actor))
+  );
 }
 
 async function whyTerm(context: ExplainContext, term: number): Promise<Part> {
   const won = await winOf(context, term);
   if (won !== undefined) {
     const { q: then, known } = won;
-    return { question: { type: 'term', term }, reasons: [...happened(then, known), ...whyLeads(then, known)], root: known, rootIn: then };
+    return {
+      question: { type: 'term', term },
+      reasons: [...happened(then, known), ...whyLeads(then, known)],
+      root: known,
+      rootIn: then,
+    };
   }
-  const began = context.index.last(context.end, (known) => known.raft?.type === 'became-candidate' && known.raft.term === term);
+  const began = context.index.last(
+    context.end,
+    (known) => known.raft?.type === 'became-candidate' && known.raft.term === term,
+  );
   return {
     question: { type: 'term', term },
-    reasons: [...happened(context, began), ...(began === undefined ? [] : eventReasons(context, began))],
+    reasons: [
+      ...happened(context, began),
+      ...(began === undefined ? [] : eventReasons(context, began)),
+    ],
     root: began,
   };
 }

@@ -7,7 +7,12 @@ import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
 import { askRaft, idName, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import type { LogLevelName, MemberInspection, MemberLogLine, MemberLogQuery } from '#protocol/explain/member-inspection.ts';
+import type {
+  LogLevelName,
+  MemberInspection,
+  MemberLogLine,
+  MemberLogQuery,
+} from '#protocol/explain/member-inspection.ts';
 
 /** Lines in one answer, the newest. */
 const LINES_MAX = 300;
@@ -15,14 +20,21 @@ const LINES_MAX = 300;
 const FAULTS_MAX = 5;
 
 /** Undefined if it does not run. */
-export async function inspectMember(context: ExplainContext, name: string): Promise<MemberInspection | undefined> {
+export async function inspectMember(
+  context: ExplainContext,
+  name: string,
+): Promise<MemberInspection | undefined> {
   const slot = simMemberNamed(context, name);
   if (slot === undefined) return undefined;
-  const [raft, plain] = await Promise.all([askRaft(context, slot), context.run.ask(slot.actor, { type: 'disk' })]);
+  const [raft, plain] = await Promise.all([
+    askRaft(context, slot),
+    context.run.ask(slot.actor, { type: 'disk' }),
+  ]);
   if (raft === undefined || plain === undefined) return undefined;
   const disk = plain as unknown as DiskAnswer; // the member's own type, of the same build
   const wal = disk.files.filter((file) => file.name.endsWith('.wal'));
-  const nameOrNone = (id: bigint): string | undefined => (id === 0n ? undefined : idName(context, id));
+  const nameOrNone = (id: bigint): string | undefined =>
+    id === 0n ? undefined : idName(context, id);
   return {
     name,
     term: raft.term,
@@ -56,7 +68,8 @@ export async function inspectMember(context: ExplainContext, name: string): Prom
 }
 
 function faultsOf(context: ExplainContext, actor: number): readonly string[] {
-  const isOurs = (known: IndexedEvent): boolean => isTrace(known, ['disk-changed']) && known.trace.member === actor;
+  const isOurs = (known: IndexedEvent): boolean =>
+    isTrace(known, ['disk-changed']) && known.trace.member === actor;
   const found: string[] = [];
   for (let place = context.end; found.length < FAULTS_MAX;) {
     const known = context.index.last(place, isOurs);
@@ -68,10 +81,14 @@ function faultsOf(context: ExplainContext, actor: number): readonly string[] {
 }
 
 const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fatal'];
-const levelOf = (name: string | undefined): LogLevelName => LEVELS.find((level) => level === name) ?? 'info';
+const levelOf = (name: string | undefined): LogLevelName =>
+  LEVELS.find((level) => level === name) ?? 'info';
 
 /** The newest lines of a member's log that are wanted, oldest first. */
-export function memberLog(context: ExplainContext, { member, level, text }: MemberLogQuery): readonly MemberLogLine[] {
+export function memberLog(
+  context: ExplainContext,
+  { member, level, text }: MemberLogQuery,
+): readonly MemberLogLine[] {
   const slot = simMemberNamed(context, member);
   const least = LEVELS.indexOf(level);
   const words = text
@@ -94,15 +111,28 @@ function lineOf(known: IndexedEvent, self: ReturnType<typeof nodeId>): MemberLog
   const base = { event: known.id, at: known.at };
   if (known.raft !== undefined) {
     const line = logLine(known.raft, self);
-    return line === undefined ? undefined : { ...base, level: levelOf(line.level.toLowerCase()), logger: 'raft', text: line.text };
+    return line === undefined
+      ? undefined
+      : { ...base, level: levelOf(line.level.toLowerCase()), logger: 'raft', text: line.text };
   }
   if (!isTrace(known, ['log'])) return undefined;
   const { level, logger, message, fields } = known.trace;
-  return { ...base, level: levelOf(LOG_LEVELS[level]), logger, text: `${message}${fieldsText(decodePlain(fields))}` };
+  return {
+    ...base,
+    level: levelOf(LOG_LEVELS[level]),
+    logger,
+    text: `${message}${fieldsText(decodePlain(fields))}`,
+  };
 }
 
 function fieldsText(fields: Serializable): string {
-  if (typeof fields !== 'object' || fields === null || Array.isArray(fields) || fields instanceof Uint8Array) return '';
+  if (
+    typeof fields !== 'object' ||
+    fields === null ||
+    Array.isArray(fields) ||
+    fields instanceof Uint8Array
+  )
+    return '';
   return Object.entries(fields)
     .map(
       ([name, value]) =>
@@ -114,6 +144,7 @@ function fieldsText(fields: Serializable): string {
 /** The text of `/metrics`; empty if the member does not run. */
 export async function memberMetrics(context: ExplainContext, member: string): Promise<string> {
   const slot = simMemberNamed(context, member);
-  const answer = slot === undefined ? undefined : await context.run.ask(slot.actor, { type: 'metrics' });
+  const answer =
+    slot === undefined ? undefined : await context.run.ask(slot.actor, { type: 'metrics' });
   return (answer as unknown as { readonly text: string } | undefined)?.text ?? ''; // the member's own type, of the same build
 }

@@ -32,23 +32,41 @@ export function whyMessage(context: ExplainContext, sent: IndexedEvent): Answer 
   const reasons = fact.state === 'lost' ? whyLost(context, journey) : [];
   return {
     question: { type: 'message', kind, from, to, state: fact.state },
-    reasons: [journey.end === undefined ? state(context, fact, sent) : about(fact, journey.end.known), ...reasons],
+    reasons: [
+      journey.end === undefined ? state(context, fact, sent) : about(fact, journey.end.known),
+      ...reasons,
+    ],
     root: sent,
   };
 }
 
 /** Why it did not get there. */
-export function whyLost(context: ExplainContext, { sent, from, to, end }: Journey): readonly WhyReason[] {
+export function whyLost(
+  context: ExplainContext,
+  { sent, from, to, end }: Journey,
+): readonly WhyReason[] {
   if (end?.event.type !== 'message-lost') return [];
   const names = { from: nameOf(context, from), to: nameOf(context, to) };
   switch (end.event.reason) {
     case 'cut': {
       const cut = cutOnTheWay(context, from, to, sent, end.known);
-      return cut === undefined ? [] : [state(context, { type: 'blocked', ...names }, cut.known, cut.when), ...happened(context, cut.known)];
+      return cut === undefined
+        ? []
+        : [
+            state(context, { type: 'blocked', ...names }, cut.known, cut.when),
+            ...happened(context, cut.known),
+          ];
     }
     case 'loss': {
-      const changed = context.index.lastTrace(sent.place, ['link-changed'], (event) => event.from === from && event.to === to);
-      return [state(context, { type: 'by-chance', ...names }, changed?.known, sent), ...happened(context, changed?.known)];
+      const changed = context.index.lastTrace(
+        sent.place,
+        ['link-changed'],
+        (event) => event.from === from && event.to === to,
+      );
+      return [
+        state(context, { type: 'by-chance', ...names }, changed?.known, sent),
+        ...happened(context, changed?.known),
+      ];
     }
     case 'tls':
       return [];
@@ -63,7 +81,12 @@ export function whyLost(context: ExplainContext, { sent, from, to, end }: Journe
       });
       if (command !== undefined) return [about({ type: 'dropped-by-visitor' }, command)];
       return [
-        state(context, { type: 'inbox-full', member: nameOf(context, to) }, lifeBefore(context, to, end.known.place).known, end.known),
+        state(
+          context,
+          { type: 'inbox-full', member: nameOf(context, to) },
+          lifeBefore(context, to, end.known.place).known,
+          end.known,
+        ),
       ];
     }
   }
@@ -80,7 +103,9 @@ function cutOnTheWay(
   sent: IndexedEvent,
   end: IndexedEvent,
 ): { readonly when: IndexedEvent; readonly known: IndexedEvent | undefined } | undefined {
-  const changes = context.index.between(sent.place, end.place).filter((known) => isTrace(known, ['network-partitioned', 'link-changed']));
+  const changes = context.index
+    .between(sent.place, end.place)
+    .filter((known) => isTrace(known, ['network-partitioned', 'link-changed']));
   for (const when of [sent, ...changes]) {
     const { cut, known } = cutBefore(context, from, to, when.place + 1);
     if (cut) return { when, known };
@@ -93,25 +118,42 @@ function whyCallMessage(context: ExplainContext, known: IndexedEvent): Answer | 
   const delivered = isTrace(known, ['call-delivered'])
     ? known
     : context.index.effectsOf(known.id).find((each) => isTrace(each, ['call-delivered']));
-  const root = isTrace(known, ['call-delivered']) ? (context.index.get(known.cause) ?? known) : known;
+  const root = isTrace(known, ['call-delivered'])
+    ? (context.index.get(known.cause) ?? known)
+    : known;
   const arrived =
-    delivered !== undefined && delivered.place < context.end && isTrace(delivered, ['call-delivered']) ? delivered : undefined;
+    delivered !== undefined &&
+    delivered.place < context.end &&
+    isTrace(delivered, ['call-delivered'])
+      ? delivered
+      : undefined;
   const names = callEnds(context, root, arrived?.trace);
   if (names === undefined || (arrived === undefined && isOver(context, root))) return undefined;
   const state = arrived === undefined ? ('travels' as const) : ('arrived' as const);
   const micros = arrived === undefined ? undefined : arrived.at - root.at;
   return {
     question: { type: 'message', ...names, state },
-    reasons: [about({ type: 'message', ...names, state, micros, loss: undefined }, arrived ?? root)],
+    reasons: [
+      about({ type: 'message', ...names, state, micros, loss: undefined }, arrived ?? root),
+    ],
     root,
   };
 }
 
 /** Whether a piece of a call will not arrive any more: it was refused, or its client has ended the call. */
 function isOver(context: ExplainContext, { id, actor, trace }: IndexedEvent): boolean {
-  if (context.index.effectsOf(id).some((each) => each.place < context.end && isTrace(each, ['message-lost']))) return true;
+  if (
+    context.index
+      .effectsOf(id)
+      .some((each) => each.place < context.end && isTrace(each, ['message-lost']))
+  )
+    return true;
   if (trace === undefined || !('call' in trace)) return false;
-  return context.run.sim.core.clients.get('client' in trace ? trace.client : actor)?.calls.has(trace.call) !== true;
+  return (
+    context.run.sim.core.clients
+      .get('client' in trace ? trace.client : actor)
+      ?.calls.has(trace.call) !== true
+  );
 }
 
 type Ends = Pick<Extract<WhyQuestion, { readonly type: 'message' }>, 'kind' | 'from' | 'to'>;
@@ -125,19 +167,32 @@ function callEnds(
   switch (event?.type) {
     case 'call-opened':
     case 'call-sent': {
-      const member = arrived?.member ?? context.run.sim.core.clients.get(root.actor)?.calls.get(event.call)?.member;
+      const member =
+        arrived?.member ??
+        context.run.sim.core.clients.get(root.actor)?.calls.get(event.call)?.member;
       return {
         kind: 'call',
         from: nameOf(context, root.actor),
-        to: member === undefined || simMemberAt(context, member) === undefined ? '' : nameOf(context, member),
+        to:
+          member === undefined || simMemberAt(context, member) === undefined
+            ? ''
+            : nameOf(context, member),
       };
     }
     case 'request-answered':
-      return { kind: 'reply', from: nameOf(context, root.actor), to: nameOf(context, event.client) };
+      return {
+        kind: 'reply',
+        from: nameOf(context, root.actor),
+        to: nameOf(context, event.client),
+      };
     case 'watch-delivered':
     case 'watch-created':
     case 'watch-cancelled':
-      return { kind: 'watch-event', from: nameOf(context, root.actor), to: nameOf(context, event.client) };
+      return {
+        kind: 'watch-event',
+        from: nameOf(context, root.actor),
+        to: nameOf(context, event.client),
+      };
     default:
       return undefined;
   }

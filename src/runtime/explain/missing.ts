@@ -3,7 +3,13 @@
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
-import { journeyOf, majorityOf, state, votersOf, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  journeyOf,
+  majorityOf,
+  state,
+  votersOf,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
 import { cutBefore, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
 import type { MissingReason, WhyReason } from '#protocol/explain/why.ts';
 
@@ -28,7 +34,12 @@ export function missingOf(
   if (progress?.state === 'snapshot')
     return {
       reason: 'snapshot',
-      known: context.index.lastRaft(context.end, leader.actor, ['snapshot-sent'], (event) => event.peer === voter.status?.id)?.known,
+      known: context.index.lastRaft(
+        context.end,
+        leader.actor,
+        ['snapshot-sent'],
+        (event) => event.peer === voter.status?.id,
+      )?.known,
     };
   const ack = context.index.lastTrace(
     context.end,
@@ -57,7 +68,11 @@ export function missingOf(
   if ((voter.status?.lastIndex ?? 0) >= index && (voter.status?.saving ?? 0) > 0)
     return {
       reason: 'saving',
-      known: context.index.lastTrace(context.end, ['save-submitted'], (event, each) => each.actor === voter.actor && event.sync)?.known,
+      known: context.index.lastTrace(
+        context.end,
+        ['save-submitted'],
+        (event, each) => each.actor === voter.actor && event.sync,
+      )?.known,
     };
   const isSent = progress?.state === 'replicate' && progress.next > index;
   return { reason: isSent ? 'unanswered' : 'behind', known: sent?.known };
@@ -84,16 +99,42 @@ export function acknowledgements(
 ): { readonly reasons: readonly WhyReason[]; readonly have: number; readonly needed: number } {
   const voters = votersOf(context, leader);
   const match = (slot: SimMember): number =>
-    slot === leader ? raft.stable : (raft.progress.find(({ id }) => id === slot.status?.id)?.match ?? 0);
+    slot === leader
+      ? raft.stable
+      : (raft.progress.find(({ id }) => id === slot.status?.id)?.match ?? 0);
   const holders = voters.slots.filter((slot) => match(slot) >= index);
   const missing = voters.slots.filter((slot) => match(slot) < index);
   const needed = majorityOf(voters.count);
-  const held = state(context, { type: 'holders', index, holders: holders.map(({ name }) => name), needed, of: voters.count });
+  const held = state(context, {
+    type: 'holders',
+    index,
+    holders: holders.map(({ name }) => name),
+    needed,
+    of: voters.count,
+  });
   const lacks = missing.map((voter) => {
     if (voter === leader)
-      return state(context, { type: 'missing-ack', index, leader: leader.name, voter: voter.name, reason: 'saving', match: match(voter) });
+      return state(context, {
+        type: 'missing-ack',
+        index,
+        leader: leader.name,
+        voter: voter.name,
+        reason: 'saving',
+        match: match(voter),
+      });
     const { reason, known } = missingOf(context, leader, voter, index, raft);
-    return state(context, { type: 'missing-ack', index, leader: leader.name, voter: voter.name, reason, match: match(voter) }, known);
+    return state(
+      context,
+      {
+        type: 'missing-ack',
+        index,
+        leader: leader.name,
+        voter: voter.name,
+        reason,
+        match: match(voter),
+      },
+      known,
+    );
   });
   return { reasons: [held, ...lacks], have: holders.length, needed };
 }

@@ -3,7 +3,13 @@
 import { NO_NODE } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isTrace, type IndexedEvent, type TraceOf } from '#runtime/explain/event-index.ts';
-import { askRaft, nameOf, simMemberAt, state, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  askRaft,
+  nameOf,
+  simMemberAt,
+  state,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
 import type { ProcessStatus } from '#protocol/frame.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
 
@@ -43,18 +49,23 @@ export function lifeBefore(context: ExplainContext, actor: number, place: number
   if (event.type !== 'member-wiped') return { life: LIFE[event.type], known };
   // A disk can be wiped under a member that does not run: that is not what ended it.
   const before = lifeBefore(context, actor, known.place);
-  return before.life === 'up' || before.life === 'frozen' ? { life: 'dead', known } : { life: 'dead', known: before.known };
+  return before.life === 'up' || before.life === 'frozen'
+    ? { life: 'dead', known }
+    : { life: 'dead', known: before.known };
 }
 
 /** What went before is forgotten: what comes next tells how it was, or else it is so still. */
 function lifeUnheard(context: ExplainContext, actor: number, place: number): ProcessStatus {
-  const next = context.index.between(place, context.end).find((known) => isTrace(known, LIFE_EVENTS) && known.trace.member === actor);
+  const next = context.index
+    .between(place, context.end)
+    .find((known) => isTrace(known, LIFE_EVENTS) && known.trace.member === actor);
   if (next === undefined) return simMemberAt(context, actor)?.life ?? 'up';
   if (isTrace(next, ['member-started'])) return 'dead';
   return isTrace(next, ['member-thawed']) ? 'frozen' : 'up';
 }
 
-const sidesOf = (text: string): readonly (readonly string[])[] => (text === '' ? [] : text.split(' / ').map((side) => side.split(',')));
+const sidesOf = (text: string): readonly (readonly string[])[] =>
+  text === '' ? [] : text.split(' / ').map((side) => side.split(','));
 
 /** Whether one way was cut at a place of the trace, and the event that cut it. */
 export function cutBefore(
@@ -67,8 +78,10 @@ export function cutBefore(
   const parted = context.index.lastTrace(place, ['network-partitioned']);
   if (parted !== undefined && parted.known.place > healed) {
     const sides = sidesOf(parted.event.sides);
-    const side = (actor: number): number => sides.findIndex((names) => names.includes(nameOf(context, actor)));
-    if (side(from) !== -1 && side(to) !== -1 && side(from) !== side(to)) return { cut: true, known: parted.known };
+    const side = (actor: number): number =>
+      sides.findIndex((names) => names.includes(nameOf(context, actor)));
+    if (side(from) !== -1 && side(to) !== -1 && side(from) !== side(to))
+      return { cut: true, known: parted.known };
   }
   const changed = context.index.lastTrace(
     place,
@@ -77,7 +90,8 @@ export function cutBefore(
   );
   if (changed !== undefined && changed.known.place > healed)
     return { cut: changed.event.setting.includes('cut=true'), known: changed.known };
-  if (parted !== undefined || changed !== undefined || healed >= 0) return { cut: false, known: undefined };
+  if (parted !== undefined || changed !== undefined || healed >= 0)
+    return { cut: false, known: undefined };
   // Nothing is remembered: what holds now was so then, if nothing changed it since.
   const isNew = context.index
     .between(place, context.end)
@@ -86,7 +100,8 @@ export function cutBefore(
 }
 
 /** A message that finds nobody running is lost by no fault of the network. */
-export const lossOf = ({ reason }: TraceOf<'message-lost'>): 'lost' | 'missed' => (reason === 'dead' ? 'missed' : 'lost');
+export const lossOf = ({ reason }: TraceOf<'message-lost'>): 'lost' | 'missed' =>
+  reason === 'dead' ? 'missed' : 'lost';
 
 /** Why nothing of `speaker` reached `listener` lately. */
 export function silenceOf(
@@ -104,34 +119,55 @@ export function silenceOf(
     ['message-lost', 'message-delivered'],
     (event) => event.from === speaker && event.to === listener,
   );
-  return last?.event.type === 'message-lost' ? { reason: lossOf(last.event), known: last.known } : { reason: 'unknown', known: undefined };
+  return last?.event.type === 'message-lost'
+    ? { reason: lossOf(last.event), known: last.known }
+    : { reason: 'unknown', known: undefined };
 }
 
 const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 /** The newest message of a leader that reached a member. */
-export function lastHeard(context: ExplainContext, actor: number, place: number): IndexedEvent | undefined {
+export function lastHeard(
+  context: ExplainContext,
+  actor: number,
+  place: number,
+): IndexedEvent | undefined {
   return context.index.lastTrace(place, ['message-delivered'], (event) => {
     const sent = context.index.get(event.sent);
-    return event.to === actor && sent !== undefined && isTrace(sent, ['message-sent']) && FROM_LEADER.has(sent.trace.message);
+    return (
+      event.to === actor &&
+      sent !== undefined &&
+      isTrace(sent, ['message-sent']) &&
+      FROM_LEADER.has(sent.trace.message)
+    );
   })?.known;
 }
 
 /** Whether two members run and can hear each other. */
 export function areInTouch(context: ExplainContext, a: SimMember, b: SimMember): boolean {
   const { links } = context.run.sim.core;
-  return a.life === 'up' && b.life === 'up' && !links.isCut(a.actor, b.actor) && !links.isCut(b.actor, a.actor);
+  return (
+    a.life === 'up' &&
+    b.life === 'up' &&
+    !links.isCut(a.actor, b.actor) &&
+    !links.isCut(b.actor, a.actor)
+  );
 }
 
 /**
  * Why a member that is up does not serve its clients yet; nothing for one that does. etcd publishes a member's name and
  * URLs through the log first.
  */
-export async function notServing(context: ExplainContext, slot: SimMember): Promise<readonly WhyReason[]> {
+export async function notServing(
+  context: ExplainContext,
+  slot: SimMember,
+): Promise<readonly WhyReason[]> {
   if (slot.life !== 'up') return [];
   const raft = await askRaft(context, slot);
   if (raft === undefined || raft.serving) return [];
   const started = lifeBefore(context, slot.actor, context.end).known;
   const waitsFor = raft.lead === NO_NODE ? 'leader' : 'publishing';
-  return [state(context, { type: 'not-serving', member: slot.name, waitsFor, held: raft.held }, started)];
+  return [
+    state(context, { type: 'not-serving', member: slot.name, waitsFor, held: raft.held }, started),
+  ];
 }

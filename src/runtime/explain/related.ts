@@ -5,7 +5,12 @@ import { isRaft, isTrace, type IndexedEvent } from '#runtime/explain/event-index
 import { nameOf, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
 import { traceRequest } from '#runtime/explain/request-trace.ts';
 import { appendOf } from '#runtime/explain/replication.ts';
-import type { RelatedEntry, RelatedEvents, RelatedInstant, RelatedSide } from '#protocol/explain/why.ts';
+import type {
+  RelatedEntry,
+  RelatedEvents,
+  RelatedInstant,
+  RelatedSide,
+} from '#protocol/explain/why.ts';
 
 /** Ids on each side at most: more than that lights up everything. */
 const CAUSES_MAX = 60;
@@ -25,7 +30,10 @@ export function rootOf(context: ExplainContext, selection: Selection): IndexedEv
       return slot === undefined ? undefined : appendOf(context, slot, selection.index);
     }
     case 'term':
-      return context.index.last(context.end, (known) => isRaft(known, ['became-leader']) && known.raft.term === selection.term);
+      return context.index.last(
+        context.end,
+        (known) => isRaft(known, ['became-leader']) && known.raft.term === selection.term,
+      );
     default:
       return undefined;
   }
@@ -36,7 +44,9 @@ export function relatedTo(context: ExplainContext, selection: Selection): Relate
   const root = rootOf(context, selection);
   if (root === undefined) return { causes: [], effects: [], entries: [], instants: [] };
   const causes = causesOf(context, root);
-  const effects = [...(selection.type === 'request' ? requestEffects(context, root) : effectsOf(context, root))];
+  const effects = [
+    ...(selection.type === 'request' ? requestEffects(context, root) : effectsOf(context, root)),
+  ];
   const sided = [
     ...causes.map((id) => ({ id, side: 'cause' as const })),
     ...effects.filter((id) => !causes.includes(id)).map((id) => ({ id, side: 'effect' as const })),
@@ -87,7 +97,8 @@ function effectsOf(context: ExplainContext, root: IndexedEvent): ReadonlySet<num
     const next: IndexedEvent[] = [];
     for (const known of front) {
       for (const effect of context.index.effectsOf(known.id)) {
-        if (effect.place >= context.end || found.has(effect.id) || isTrace(effect, ['log'])) continue;
+        if (effect.place >= context.end || found.has(effect.id) || isTrace(effect, ['log']))
+          continue;
         found.add(effect.id);
         next.push(effect);
       }
@@ -105,7 +116,14 @@ function requestEffects(context: ExplainContext, root: IndexedEvent): ReadonlySe
   const add = (...some: readonly (IndexedEvent | undefined)[]): void => {
     for (const known of some) if (known !== undefined) found.add(known.id);
   };
-  add(trace.delivered?.known, trace.received, trace.proposed?.known, trace.forward?.sent, trace.forward?.end?.known, trace.appended?.known);
+  add(
+    trace.delivered?.known,
+    trace.received,
+    trace.proposed?.known,
+    trace.forward?.sent,
+    trace.forward?.end?.known,
+    trace.appended?.known,
+  );
   add(
     trace.leaderSave?.submitted,
     trace.leaderSave?.completed,
@@ -115,7 +133,22 @@ function requestEffects(context: ExplainContext, root: IndexedEvent): ReadonlySe
     trace.readConfirmed?.known,
   );
   for (const { sent, appended, save, ack } of trace.replicas)
-    add(sent?.sent, sent?.end?.known, appended, save?.submitted, save?.completed, ack?.sent, ack?.end?.known);
-  add(...trace.told, ...trace.applied, ...trace.watched, trace.answered?.known, trace.reply, trace.ended?.known);
+    add(
+      sent?.sent,
+      sent?.end?.known,
+      appended,
+      save?.submitted,
+      save?.completed,
+      ack?.sent,
+      ack?.end?.known,
+    );
+  add(
+    ...trace.told,
+    ...trace.applied,
+    ...trace.watched,
+    trace.answered?.known,
+    trace.reply,
+    trace.ended?.known,
+  );
   return found;
 }

@@ -6,7 +6,13 @@
 import { nodeId } from '#base/brand.ts';
 import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
-import { isRaft, isTrace, type Found, type IndexedEvent, type RaftOf } from '#runtime/explain/event-index.ts';
+import {
+  isRaft,
+  isTrace,
+  type Found,
+  type IndexedEvent,
+  type RaftOf,
+} from '#runtime/explain/event-index.ts';
 import {
   about,
   askRaft,
@@ -27,13 +33,22 @@ import { acknowledgements, missingOf } from '#runtime/explain/missing.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 /** The event by which a leader committed an index with its quorum; the first that is remembered. */
-export function commitOf(context: ExplainContext, index: number): Found<RaftOf<'commit-advanced'>> | undefined {
+export function commitOf(
+  context: ExplainContext,
+  index: number,
+): Found<RaftOf<'commit-advanced'>> | undefined {
   const known = context.index.lastOf(
     context.end,
     ['commit-advanced'],
-    (each) => isRaft(each, ['commit-advanced']) && each.raft.reason === 'quorum' && each.raft.previous < index && index <= each.raft.index,
+    (each) =>
+      isRaft(each, ['commit-advanced']) &&
+      each.raft.reason === 'quorum' &&
+      each.raft.previous < index &&
+      index <= each.raft.index,
   );
-  return known !== undefined && isRaft(known, ['commit-advanced']) ? { known, event: known.raft } : undefined;
+  return known !== undefined && isRaft(known, ['commit-advanced'])
+    ? { known, event: known.raft }
+    : undefined;
 }
 
 /**
@@ -48,32 +63,54 @@ export function whyCommitted(
   const holders = event.acks.map((id) => idName(context, id));
   const leader = simMemberAt(context, known.actor);
   const of = leader === undefined ? holders.length : votersOf(context, leader, known.place).count;
-  const held = state(context, { type: 'holders', index: event.index, holders, needed: majorityOf(of), of }, known, known);
+  const held = state(
+    context,
+    { type: 'holders', index: event.index, holders, needed: majorityOf(of), of },
+    known,
+    known,
+  );
   const acknowledged = context.index.get(known.cause);
   const own = context.index.lastRaft(known.place, known.actor, ['became-leader'])?.event.term;
   const covered =
-    own !== undefined && index < event.index ? [about({ type: 'covered-by-own-term', index: event.index, term: own }, known)] : [];
+    own !== undefined && index < event.index
+      ? [about({ type: 'covered-by-own-term', index: event.index, term: own }, known)]
+      : [];
   return [held, ...covered, ...happened(context, acknowledged)];
 }
 
 /**
  * Term of an entry in a member's log, or of the one that was applied there; undefined if it has none, or does not say.
  */
-async function termAt(context: ExplainContext, slot: SimMember, index: number): Promise<number | undefined> {
+async function termAt(
+  context: ExplainContext,
+  slot: SimMember,
+  index: number,
+): Promise<number | undefined> {
   const answer = await context.run.ask(slot.actor, { type: 'log', from: index, to: index });
   const log = answer as unknown as LogAnswer | undefined; // the member's own type, of the same build
   const cells = log?.cells ?? context.run.details.get(slot.actor)?.cells ?? [];
   return cells.find((cell) => cell.index === index)?.term ?? appliedTerm(context, slot, index);
 }
 
-const appliedTerm = (context: ExplainContext, { status }: SimMember, index: number): number | undefined =>
+const appliedTerm = (
+  context: ExplainContext,
+  { status }: SimMember,
+  index: number,
+): number | undefined =>
   index < (status?.firstIndex ?? 0)
-    ? context.index.lastTrace(context.end, ['applied'], (event) => event.index === index)?.event.term
+    ? context.index.lastTrace(context.end, ['applied'], (event) => event.index === index)?.event
+        .term
     : undefined;
 
 /** What awaits a leader that is not in touch with a majority. */
-export function whyStale(context: ExplainContext, leader: SimMember, raft: RaftAnswer): readonly WhyReason[] {
-  const hears = votersOf(context, leader).slots.filter((slot) => slot !== leader && areInTouch(context, slot, leader));
+export function whyStale(
+  context: ExplainContext,
+  leader: SimMember,
+  raft: RaftAnswer,
+): readonly WhyReason[] {
+  const hears = votersOf(context, leader).slots.filter(
+    (slot) => slot !== leader && areInTouch(context, slot, leader),
+  );
   const claims = state(context, {
     type: 'claims',
     member: leader.name,
@@ -85,13 +122,30 @@ export function whyStale(context: ExplainContext, leader: SimMember, raft: RaftA
   if (!config.checkQuorum || status?.voters.includes(status.id) !== true) return [claims];
   const ticks = Math.round(config.electionMicros / config.heartbeatMicros);
   // Whom it has heard since its last check counts once more.
-  const heard = raft.progress.filter(({ id, active }) => active && status.voters.some((voter) => voter === id && voter !== status.id));
+  const heard = raft.progress.filter(
+    ({ id, active }) =>
+      active && status.voters.some((voter) => voter === id && voter !== status.id),
+  );
   const checks = heard.length + 1 < majorityOf(status.voters.length) ? 1 : 2;
-  const at = worldTime(leader, status.nextTickAt + ticksToMicros(context, checks * ticks - raft.electionElapsed - 1));
-  return [claims, state(context, { type: 'will-step-down', member: leader.name, micros: Math.max(0, at - context.now) })];
+  const at = worldTime(
+    leader,
+    status.nextTickAt + ticksToMicros(context, checks * ticks - raft.electionElapsed - 1),
+  );
+  return [
+    claims,
+    state(context, {
+      type: 'will-step-down',
+      member: leader.name,
+      micros: Math.max(0, at - context.now),
+    }),
+  ];
 }
 
-const entryQuestion = (member: string, index: number, what: Extract<WhyQuestion, { readonly type: 'entry' }>['state']): WhyQuestion => ({
+const entryQuestion = (
+  member: string,
+  index: number,
+  what: Extract<WhyQuestion, { readonly type: 'entry' }>['state'],
+): WhyQuestion => ({
   type: 'entry',
   member,
   index,
@@ -104,52 +158,103 @@ export async function whyEntry(
   member: string,
   index: number,
   term: number,
-): Promise<{ readonly question: WhyQuestion; readonly reasons: readonly WhyReason[]; readonly root: IndexedEvent | undefined }> {
+): Promise<{
+  readonly question: WhyQuestion;
+  readonly reasons: readonly WhyReason[];
+  readonly root: IndexedEvent | undefined;
+}> {
   const slot = simMemberNamed(context, member);
   const status = slot?.status;
-  if (slot === undefined || status === undefined) return { question: { type: 'forgotten' }, reasons: [], root: undefined };
+  if (slot === undefined || status === undefined)
+    return { question: { type: 'forgotten' }, reasons: [], root: undefined };
   const root = appendOf(context, slot, index);
   if (index <= status.commit)
-    return { question: entryQuestion(member, index, 'committed'), reasons: committedReasons(context, slot, index), root };
-  const present = slot.life === 'up' || slot.life === 'frozen' ? await termAt(context, slot, index) : term;
+    return {
+      question: entryQuestion(member, index, 'committed'),
+      reasons: committedReasons(context, slot, index),
+      root,
+    };
+  const present =
+    slot.life === 'up' || slot.life === 'frozen' ? await termAt(context, slot, index) : term;
   if (present !== term)
-    return { question: entryQuestion(member, index, 'gone'), reasons: goneReasons(context, slot, index), root: undefined };
+    return {
+      question: entryQuestion(member, index, 'gone'),
+      reasons: goneReasons(context, slot, index),
+      root: undefined,
+    };
   const leader = leaderOf(context);
   const leading = status.role === 'leader' && slot.life === 'up' ? slot : leader;
-  if (leading === undefined) return { question: entryQuestion(member, index, 'uncommitted'), reasons: [...happened(context, root)], root };
+  if (leading === undefined)
+    return {
+      question: entryQuestion(member, index, 'uncommitted'),
+      reasons: [...happened(context, root)],
+      root,
+    };
   const theirs = leading === slot ? term : await termAt(context, leading, index);
   // What a leader has compacted is committed: as this entry, if nothing else is known.
   const isKnown = theirs !== undefined || index >= (leading.status?.firstIndex ?? 0);
   if (theirs !== term && isKnown)
-    return { question: entryQuestion(member, index, 'uncommitted'), reasons: replacedBy(context, leading, index, term, theirs), root };
+    return {
+      question: entryQuestion(member, index, 'uncommitted'),
+      reasons: replacedBy(context, leading, index, term, theirs),
+      root,
+    };
   if ((leading.status?.commit ?? 0) >= index) {
     const commit = commitOf(context, index);
-    const untold = state(context, { type: 'not-told', member, leader: leading.name, commit: leading.status?.commit ?? 0 }, commit?.known);
+    const untold = state(
+      context,
+      { type: 'not-told', member, leader: leading.name, commit: leading.status?.commit ?? 0 },
+      commit?.known,
+    );
     const { life, known } = lifeBefore(context, slot.actor, context.end);
-    const silence = life === 'up' ? [] : [state(context, { type: 'silent', member, to: leading.name, reason: life }, known)];
+    const silence =
+      life === 'up'
+        ? []
+        : [state(context, { type: 'silent', member, to: leading.name, reason: life }, known)];
     return {
       question: entryQuestion(member, index, 'not-known-committed'),
-      reasons: [untold, ...silence, ...(commit === undefined ? [] : whyCommitted(context, commit, index))],
+      reasons: [
+        untold,
+        ...silence,
+        ...(commit === undefined ? [] : whyCommitted(context, commit, index)),
+      ],
       root,
     };
   }
   const raft = await askRaft(context, leading);
-  if (raft === undefined) return { question: entryQuestion(member, index, 'uncommitted'), reasons: [], root };
+  if (raft === undefined)
+    return { question: entryQuestion(member, index, 'uncommitted'), reasons: [], root };
   const acks = acknowledgements(context, leading, index, raft);
   const rule =
     acks.have >= acks.needed && term < (leading.status?.term ?? 0)
-      ? [state(context, { type: 'own-term-rule', index, entryTerm: term, leaderTerm: leading.status?.term ?? 0 })]
+      ? [
+          state(context, {
+            type: 'own-term-rule',
+            index,
+            entryTerm: term,
+            leaderTerm: leading.status?.term ?? 0,
+          }),
+        ]
       : [];
-  const stale = acks.have < acks.needed && hasLost(context, leading) ? whyStale(context, leading, raft) : [];
+  const stale =
+    acks.have < acks.needed && hasLost(context, leading) ? whyStale(context, leading, raft) : [];
   const rival =
-    leader !== undefined && leader !== leading ? replacedBy(context, leader, index, term, await termAt(context, leader, index)) : [];
-  return { question: entryQuestion(member, index, 'uncommitted'), reasons: [...acks.reasons, ...rule, ...stale, ...rival], root };
+    leader !== undefined && leader !== leading
+      ? replacedBy(context, leader, index, term, await termAt(context, leader, index))
+      : [];
+  return {
+    question: entryQuestion(member, index, 'uncommitted'),
+    reasons: [...acks.reasons, ...rule, ...stale, ...rival],
+    root,
+  };
 }
 
 /** Whether a leader is not in touch with a majority of its voters. */
 export function hasLost(context: ExplainContext, leader: SimMember): boolean {
   const voters = votersOf(context, leader);
-  const heard = voters.slots.filter((slot) => slot === leader || areInTouch(context, slot, leader)).length;
+  const heard = voters.slots.filter(
+    (slot) => slot === leader || areInTouch(context, slot, leader),
+  ).length;
   return heard < majorityOf(voters.count);
 }
 
@@ -160,12 +265,24 @@ function replacedBy(
   ownTerm: number,
   theirTerm: number | undefined,
 ): readonly WhyReason[] {
-  const other = state(context, { type: 'other-leader', leader: leader.name, term: leader.status?.term ?? 0, index });
+  const other = state(context, {
+    type: 'other-leader',
+    leader: leader.name,
+    term: leader.status?.term ?? 0,
+    index,
+  });
   if (theirTerm === ownTerm) return [other];
-  return [other, state(context, { type: 'will-be-replaced', leader: leader.name, index, ownTerm, theirTerm })];
+  return [
+    other,
+    state(context, { type: 'will-be-replaced', leader: leader.name, index, ownTerm, theirTerm }),
+  ];
 }
 
-function committedReasons(context: ExplainContext, slot: SimMember, index: number): readonly WhyReason[] {
+function committedReasons(
+  context: ExplainContext,
+  slot: SimMember,
+  index: number,
+): readonly WhyReason[] {
   const commit = commitOf(context, index);
   const reasons = commit === undefined ? [] : whyCommitted(context, commit, index);
   const told = context.index.lastRaft(
@@ -178,19 +295,50 @@ function committedReasons(context: ExplainContext, slot: SimMember, index: numbe
   const fromLeader =
     told === undefined || news === undefined || !isTrace(news, ['message-delivered'])
       ? []
-      : [about({ type: 'told-commit', member: slot.name, leader: nameOf(context, news.trace.from), index: told.event.index }, told.known)];
+      : [
+          about(
+            {
+              type: 'told-commit',
+              member: slot.name,
+              leader: nameOf(context, news.trace.from),
+              index: told.event.index,
+            },
+            told.known,
+          ),
+        ];
   const applied = slot.status?.applied ?? 0;
-  const waits = applied < index ? [state(context, { type: 'not-applied', member: slot.name, index, applied })] : [];
+  const waits =
+    applied < index
+      ? [state(context, { type: 'not-applied', member: slot.name, index, applied })]
+      : [];
   return [...reasons, ...fromLeader, ...waits];
 }
 
-function goneReasons(context: ExplainContext, slot: SimMember, index: number): readonly WhyReason[] {
-  const conflict = context.index.lastRaft(context.end, slot.actor, ['conflict-found'], (event) => event.index <= index);
-  return conflict === undefined ? [] : [...whyConflict(context, conflict.known, conflict.event), ...happened(context, conflict.known)];
+function goneReasons(
+  context: ExplainContext,
+  slot: SimMember,
+  index: number,
+): readonly WhyReason[] {
+  const conflict = context.index.lastRaft(
+    context.end,
+    slot.actor,
+    ['conflict-found'],
+    (event) => event.index <= index,
+  );
+  return conflict === undefined
+    ? []
+    : [
+        ...whyConflict(context, conflict.known, conflict.event),
+        ...happened(context, conflict.known),
+      ];
 }
 
 /** Why a member removed entries of its own. */
-export function whyConflict(context: ExplainContext, known: IndexedEvent, event: RaftOf<'conflict-found'>): readonly WhyReason[] {
+export function whyConflict(
+  context: ExplainContext,
+  known: IndexedEvent,
+  event: RaftOf<'conflict-found'>,
+): readonly WhyReason[] {
   const reasons: WhyReason[] = [
     about(
       {
@@ -203,24 +351,47 @@ export function whyConflict(context: ExplainContext, known: IndexedEvent, event:
       known,
     ),
   ];
-  const won = context.index.last(known.place, (each) => isRaft(each, ['became-leader']) && each.raft.term === event.conflictingTerm);
-  return [...reasons, about({ type: 'never-committed', index: event.index }, known), ...happened(context, won)];
+  const won = context.index.last(
+    known.place,
+    (each) => isRaft(each, ['became-leader']) && each.raft.term === event.conflictingTerm,
+  );
+  return [
+    ...reasons,
+    about({ type: 'never-committed', index: event.index }, known),
+    ...happened(context, won),
+  ];
 }
 
 /** Where an entry entered a member's log. */
-export function appendOf(context: ExplainContext, slot: SimMember, index: number): IndexedEvent | undefined {
-  return context.index.lastRaft(context.end, slot.actor, ['entries-appended'], (event) => event.first <= index && index <= event.last)
-    ?.known;
+export function appendOf(
+  context: ExplainContext,
+  slot: SimMember,
+  index: number,
+): IndexedEvent | undefined {
+  return context.index.lastRaft(
+    context.end,
+    slot.actor,
+    ['entries-appended'],
+    (event) => event.first <= index && index <= event.last,
+  )?.known;
 }
 
 /** Why a follower refused an append, told at either end. */
-export function whyAppendRefused(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
-  const refusal = isRaft(known, ['append-rejection-received']) ? refusalBehind(context, known) : known;
+export function whyAppendRefused(
+  context: ExplainContext,
+  known: IndexedEvent,
+): readonly WhyReason[] {
+  const refusal = isRaft(known, ['append-rejection-received'])
+    ? refusalBehind(context, known)
+    : known;
   if (refusal === undefined || !isRaft(refusal, ['append-rejected'])) return [];
   const { peer, index, logTerm, ownTerm } = refusal.raft;
   const follower = nameOf(context, refusal.actor);
   const leader = idName(context, peer);
-  const mismatch = about({ type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm }, refusal);
+  const mismatch = about(
+    { type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm },
+    refusal,
+  );
   // A refusal that comes late changes nothing.
   const after = context.index
     .between(known.place, Math.min(known.place + 8, context.end))
@@ -230,7 +401,10 @@ export function whyAppendRefused(context: ExplainContext, known: IndexedEvent): 
   // Where its log does not reach back that far, it tries no further append.
   const snapshot = after.find((each) => isRaft(each, ['snapshot-sent']));
   if (snapshot !== undefined) return [mismatch, ...whySnapshot(context, snapshot, snapshot.raft)];
-  return [mismatch, about({ type: 'backs-up', leader, follower, to: back.raft.progress.next - 1 }, back)];
+  return [
+    mismatch,
+    about({ type: 'backs-up', leader, follower, to: back.raft.progress.next - 1 }, back),
+  ];
 }
 
 /** The refusal at the follower whose answer the leader received. */
@@ -241,11 +415,24 @@ function refusalBehind(context: ExplainContext, received: IndexedEvent): Indexed
 }
 
 /** Why a leader sends a snapshot instead of entries. */
-export function whySnapshot(context: ExplainContext, known: IndexedEvent, event: RaftOf<'snapshot-sent'>): readonly WhyReason[] {
-  const compacted = context.index.lastTrace(known.place, ['log-compacted'], (_event, each) => each.actor === known.actor);
+export function whySnapshot(
+  context: ExplainContext,
+  known: IndexedEvent,
+  event: RaftOf<'snapshot-sent'>,
+): readonly WhyReason[] {
+  const compacted = context.index.lastTrace(
+    known.place,
+    ['log-compacted'],
+    (_event, each) => each.actor === known.actor,
+  );
   return [
     about(
-      { type: 'needs-snapshot', member: idName(context, nodeId(event.peer)), next: event.progress.next, first: event.firstIndex },
+      {
+        type: 'needs-snapshot',
+        member: idName(context, nodeId(event.peer)),
+        next: event.progress.next,
+        first: event.firstIndex,
+      },
       known,
     ),
     ...happened(context, compacted?.known),
@@ -253,24 +440,51 @@ export function whySnapshot(context: ExplainContext, known: IndexedEvent, event:
 }
 
 /** Why a member is behind its leader. */
-export async function whyBehind(context: ExplainContext, slot: SimMember): Promise<readonly WhyReason[]> {
+export async function whyBehind(
+  context: ExplainContext,
+  slot: SimMember,
+): Promise<readonly WhyReason[]> {
   const leader = leaderOf(context);
   if (leader === undefined || leader === slot) return [];
   const raft = await askRaft(context, leader);
   const progress = raft?.progress.find(({ id }) => id === slot.status?.id);
   const last = leader.status?.lastIndex ?? 0;
   if (raft === undefined || progress === undefined || progress.match >= last) return [];
-  const kind = progress.state === 'replicate' || progress.state === 'snapshot' ? progress.state : 'probe';
+  const kind =
+    progress.state === 'replicate' || progress.state === 'snapshot' ? progress.state : 'probe';
   const { reason, known } = missingOf(context, leader, slot, progress.match + 1, raft);
-  const behind = state(context, { type: 'behind', member: slot.name, by: last - progress.match, match: progress.match, last, state: kind });
+  const behind = state(context, {
+    type: 'behind',
+    member: slot.name,
+    by: last - progress.match,
+    match: progress.match,
+    last,
+    state: kind,
+  });
   const lacks = state(
     context,
-    { type: 'missing-ack', index: progress.match + 1, leader: leader.name, voter: slot.name, reason, match: progress.match },
+    {
+      type: 'missing-ack',
+      index: progress.match + 1,
+      leader: leader.name,
+      voter: slot.name,
+      reason,
+      match: progress.match,
+    },
     known,
   );
   const sent =
     kind === 'snapshot'
-      ? context.index.lastRaft(context.end, leader.actor, ['snapshot-sent'], (event) => event.peer === slot.status?.id)
+      ? context.index.lastRaft(
+          context.end,
+          leader.actor,
+          ['snapshot-sent'],
+          (event) => event.peer === slot.status?.id,
+        )
       : undefined;
-  return [behind, lacks, ...(sent === undefined ? [] : whySnapshot(context, sent.known, sent.event))];
+  return [
+    behind,
+    lacks,
+    ...(sent === undefined ? [] : whySnapshot(context, sent.known, sent.event)),
+  ];
 }

@@ -2,9 +2,20 @@
 
 import { nameOf, type ExplainContext, type Journey } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import { isStreamCall, outcomeOf, traceRequest, type RequestTrace, type SaveTrace } from '#runtime/explain/request-trace.ts';
+import {
+  isStreamCall,
+  outcomeOf,
+  traceRequest,
+  type RequestTrace,
+  type SaveTrace,
+} from '#runtime/explain/request-trace.ts';
 import { labelOf } from '#runtime/explain/request.ts';
-import type { LifeStage, LifeStageKind, RequestLife, RequestSummary } from '#protocol/explain/request-life.ts';
+import type {
+  LifeStage,
+  LifeStageKind,
+  RequestLife,
+  RequestSummary,
+} from '#protocol/explain/request-life.ts';
 
 /** Requests in one list. */
 const LISTED_MAX = 40;
@@ -25,7 +36,11 @@ function summaryOf(context: ExplainContext, trace: RequestTrace): RequestSummary
 export function requestsOf(context: ExplainContext): readonly RequestSummary[] {
   const found: RequestSummary[] = [];
   for (let place = context.end; found.length < LISTED_MAX;) {
-    const opened = context.index.lastTrace(place, ['call-opened'], (event) => !isStreamCall(event.method));
+    const opened = context.index.lastTrace(
+      place,
+      ['call-opened'],
+      (event) => !isStreamCall(event.method),
+    );
     if (opened === undefined) break;
     place = opened.known.place;
     found.push(briefOf(context, opened.known));
@@ -37,9 +52,13 @@ export function requestsOf(context: ExplainContext): readonly RequestSummary[] {
 function briefOf(context: ExplainContext, opened: IndexedEvent): RequestSummary {
   const call = isTrace(opened, ['call-opened']) ? opened.trace.call : 0;
   const end = context.index.between(opened.place, context.end).find((known) => {
-    if (known.trace === undefined || !('call' in known.trace) || known.trace.call !== call) return false;
+    if (known.trace === undefined || !('call' in known.trace) || known.trace.call !== call)
+      return false;
     if (known.trace.type === 'call-failed') return known.trace.client === opened.actor;
-    return known.actor === opened.actor && (known.trace.type === 'call-ended' || known.trace.type === 'call-cancelled');
+    return (
+      known.actor === opened.actor &&
+      (known.trace.type === 'call-ended' || known.trace.type === 'call-cancelled')
+    );
   });
   const event = end?.trace;
   const outcome =
@@ -52,7 +71,9 @@ function briefOf(context: ExplainContext, opened: IndexedEvent): RequestSummary 
         : event.type === 'call-cancelled'
           ? 'given-up'
           : 'failed';
-  const method = isTrace(opened, ['call-opened']) ? (opened.trace.method.split('/').at(-1) ?? '') : '';
+  const method = isTrace(opened, ['call-opened'])
+    ? (opened.trace.method.split('/').at(-1) ?? '')
+    : '';
   return {
     id: opened.id,
     label: opened.label === '' ? method : opened.label,
@@ -75,9 +96,16 @@ class Stages {
   }
 
   /** From one event to another; `end` undefined: it lasts. */
-  span(kind: LifeStageKind, actor: number, begin: IndexedEvent | undefined, end: IndexedEvent | undefined, origin?: number): void {
+  span(
+    kind: LifeStageKind,
+    actor: number,
+    begin: IndexedEvent | undefined,
+    end: IndexedEvent | undefined,
+    origin?: number,
+  ): void {
     if (begin === undefined) return;
-    const decisive = this.#decisive.has(begin.id) || (end !== undefined && this.#decisive.has(end.id));
+    const decisive =
+      this.#decisive.has(begin.id) || (end !== undefined && this.#decisive.has(end.id));
     this.list.push({
       kind,
       lane: nameOf(this.#context, actor),
@@ -94,7 +122,8 @@ class Stages {
     if (journey === undefined) return;
     this.span(kind, journey.to, journey.sent, journey.end?.known, journey.from);
     const last = this.list.at(-1);
-    if (last !== undefined && journey.end?.event.type === 'message-lost') this.list[this.list.length - 1] = { ...last, lost: true };
+    if (last !== undefined && journey.end?.event.type === 'message-lost')
+      this.list[this.list.length - 1] = { ...last, lost: true };
   }
 
   save(actor: number, save: SaveTrace | undefined): void {
@@ -106,7 +135,12 @@ class Stages {
 function decisiveOf(context: ExplainContext, trace: RequestTrace): ReadonlySet<number> {
   const ids = new Set<number>();
   for (const start of [trace.ended?.known, trace.reply, trace.answered?.known]) {
-    for (let known = start; known !== undefined && !ids.has(known.id); known = context.index.get(known.cause)) ids.add(known.id);
+    for (
+      let known = start;
+      known !== undefined && !ids.has(known.id);
+      known = context.index.get(known.cause)
+    )
+      ids.add(known.id);
   }
   return ids;
 }
@@ -117,14 +151,29 @@ export function requestLifeOf(context: ExplainContext, id: number): RequestLife 
   if (trace === undefined) return undefined;
   const stages = new Stages(context, decisiveOf(context, trace));
   const member = trace.received?.actor ?? trace.delivered?.event.member;
-  stages.span('call', member ?? trace.client, trace.opened.known, trace.delivered?.known, trace.client);
+  stages.span(
+    'call',
+    member ?? trace.client,
+    trace.opened.known,
+    trace.delivered?.known,
+    trace.client,
+  );
   addRead(stages, trace);
   addWrite(stages, context, trace);
   if (trace.answered !== undefined)
-    stages.span('answer', trace.client, trace.answered.known, trace.reply ?? trace.ended?.known, trace.answered.known.actor);
+    stages.span(
+      'answer',
+      trace.client,
+      trace.answered.known,
+      trace.reply ?? trace.ended?.known,
+      trace.answered.known.actor,
+    );
   for (const told of trace.watched) {
-    const arrived = context.index.effectsOf(told.id).find((known) => isTrace(known, ['call-delivered']) && known.place < context.end);
-    if (isTrace(told, ['watch-delivered'])) stages.span('watch', told.trace.client, told, arrived, told.actor);
+    const arrived = context.index
+      .effectsOf(told.id)
+      .find((known) => isTrace(known, ['call-delivered']) && known.place < context.end);
+    if (isTrace(told, ['watch-delivered']))
+      stages.span('watch', told.trace.client, told, arrived, told.actor);
   }
   return {
     ...summaryOf(context, trace),
@@ -142,7 +191,10 @@ export function requestLifeOf(context: ExplainContext, id: number): RequestLife 
 function addRead(stages: Stages, { readWaiting, readConfirmed, answered }: RequestTrace): void {
   if (readWaiting === undefined) return;
   stages.span('read-index', readWaiting.actor, readWaiting, readConfirmed?.known);
-  if (readConfirmed !== undefined && (answered === undefined || answered.known.at > readConfirmed.known.at))
+  if (
+    readConfirmed !== undefined &&
+    (answered === undefined || answered.known.at > readConfirmed.known.at)
+  )
     stages.span('apply', readWaiting.actor, readConfirmed.known, answered?.known);
 }
 
@@ -159,15 +211,21 @@ function addWrite(stages: Stages, context: ExplainContext, trace: RequestTrace):
   }
   if (commit === undefined) return;
   stages.span('commit', leader, commit.known, commit.known);
-  for (const told of trace.told) stages.span('tell', told.actor, sendingBehind(context, told) ?? commit.known, told, leader);
-  for (const applied of trace.applied) stages.span('apply', applied.actor, applicableFrom(trace, commit.known, applied), applied);
+  for (const told of trace.told)
+    stages.span('tell', told.actor, sendingBehind(context, told) ?? commit.known, told, leader);
+  for (const applied of trace.applied)
+    stages.span('apply', applied.actor, applicableFrom(trace, commit.known, applied), applied);
 }
 
 /**
  * From when on a member could apply an entry: it heard of its commit, by the news that the trace shows or by some
  * before.
  */
-function applicableFrom({ told }: RequestTrace, committed: IndexedEvent, applied: IndexedEvent): IndexedEvent {
+function applicableFrom(
+  { told }: RequestTrace,
+  committed: IndexedEvent,
+  applied: IndexedEvent,
+): IndexedEvent {
   const news = told.find(({ actor }) => actor === applied.actor) ?? committed;
   return news.place < applied.place ? news : applied;
 }
@@ -175,5 +233,7 @@ function applicableFrom({ told }: RequestTrace, committed: IndexedEvent, applied
 /** The message that told a member, as it was sent. */
 function sendingBehind(context: ExplainContext, told: IndexedEvent): IndexedEvent | undefined {
   const delivered = context.index.get(told.cause);
-  return delivered !== undefined && isTrace(delivered, ['message-delivered']) ? context.index.get(delivered.trace.sent) : undefined;
+  return delivered !== undefined && isTrace(delivered, ['message-delivered'])
+    ? context.index.get(delivered.trace.sent)
+    : undefined;
 }

@@ -4,8 +4,21 @@
  */
 
 import { nodeId } from '#base/brand.ts';
-import { isRaft, isTrace, type Found, type IndexedEvent, type RaftOf, type TraceOf } from '#runtime/explain/event-index.ts';
-import { journeyOf, simMemberOfId, slots, type ExplainContext, type Journey } from '#runtime/explain/context.ts';
+import {
+  isRaft,
+  isTrace,
+  type Found,
+  type IndexedEvent,
+  type RaftOf,
+  type TraceOf,
+} from '#runtime/explain/event-index.ts';
+import {
+  journeyOf,
+  simMemberOfId,
+  slots,
+  type ExplainContext,
+  type Journey,
+} from '#runtime/explain/context.ts';
 
 /** A write with its flush. */
 export interface SaveTrace {
@@ -52,7 +65,15 @@ export interface RequestTrace {
 
 type Own = Pick<
   RequestTrace,
-  'delivered' | 'received' | 'proposed' | 'readWaiting' | 'answered' | 'reply' | 'ended' | 'cancelled' | 'failed'
+  | 'delivered'
+  | 'received'
+  | 'proposed'
+  | 'readWaiting'
+  | 'answered'
+  | 'reply'
+  | 'ended'
+  | 'cancelled'
+  | 'failed'
 >;
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -69,7 +90,12 @@ const NOTHING: Own = {
 };
 
 /** What names the call itself. */
-function ownEvents(context: ExplainContext, opened: IndexedEvent, client: number, call: number): Own {
+function ownEvents(
+  context: ExplainContext,
+  opened: IndexedEvent,
+  client: number,
+  call: number,
+): Own {
   const own: Writable<Own> = { ...NOTHING };
   for (const known of context.index.between(opened.place, context.end)) {
     const event = known.trace;
@@ -109,10 +135,16 @@ function ownEvents(context: ExplainContext, opened: IndexedEvent, client: number
   return own;
 }
 
-function sentBy(context: ExplainContext, cause: IndexedEvent | undefined, message: string): Journey | undefined {
+function sentBy(
+  context: ExplainContext,
+  cause: IndexedEvent | undefined,
+  message: string,
+): Journey | undefined {
   if (cause === undefined) return undefined;
   const isIt = (known: IndexedEvent): boolean =>
-    isTrace(known, ['message-sent']) && known.trace.message === message && known.place < context.end;
+    isTrace(known, ['message-sent']) &&
+    known.trace.message === message &&
+    known.place < context.end;
   // Requests of one instant leave together, by the last one's event.
   const sent =
     context.index.effectsOf(cause.id).find(isIt) ??
@@ -123,10 +155,16 @@ function sentBy(context: ExplainContext, cause: IndexedEvent | undefined, messag
 }
 
 /** How many requests of the same instant the member proposed before this one: their entries come first. */
-function placeInBatch(context: ExplainContext, { known }: Found<TraceOf<'request-proposed'>>): number {
+function placeInBatch(
+  context: ExplainContext,
+  { known }: Found<TraceOf<'request-proposed'>>,
+): number {
   return context.index
     .between(known.place - 200, known.place)
-    .filter((each) => each.at === known.at && each.actor === known.actor && isTrace(each, ['request-proposed'])).length;
+    .filter(
+      (each) =>
+        each.at === known.at && each.actor === known.actor && isTrace(each, ['request-proposed']),
+    ).length;
 }
 
 function appendedBy(
@@ -135,7 +173,8 @@ function appendedBy(
   leader: number,
   forward: Journey | undefined,
 ): Found<RaftOf<'entries-appended'>> | undefined {
-  const isIt = (known: IndexedEvent): boolean => known.actor === leader && isRaft(known, ['entries-appended']) && known.raft.proposed;
+  const isIt = (known: IndexedEvent): boolean =>
+    known.actor === leader && isRaft(known, ['entries-appended']) && known.raft.proposed;
   const known =
     forward === undefined
       ? context.index
@@ -144,33 +183,66 @@ function appendedBy(
       : forward.end === undefined
         ? undefined
         : context.index.effectsOf(forward.end.known.id).find(isIt);
-  return known !== undefined && isRaft(known, ['entries-appended']) ? { known, event: known.raft } : undefined;
+  return known !== undefined && isRaft(known, ['entries-appended'])
+    ? { known, event: known.raft }
+    : undefined;
 }
 
-function saveOf(context: ExplainContext, appended: IndexedEvent | undefined): SaveTrace | undefined {
+function saveOf(
+  context: ExplainContext,
+  appended: IndexedEvent | undefined,
+): SaveTrace | undefined {
   if (appended === undefined) return undefined;
-  const submitted = context.index.effectsOf(appended.id).find((known) => isTrace(known, ['save-submitted']));
+  const submitted = context.index
+    .effectsOf(appended.id)
+    .find((known) => isTrace(known, ['save-submitted']));
   if (submitted === undefined) return undefined;
-  const disk = context.index.effectsOf(submitted.id).find((known) => isTrace(known, ['disk-completed']));
-  const completed = disk === undefined ? undefined : context.index.effectsOf(disk.id).find((known) => isTrace(known, ['save-completed']));
-  return { submitted, completed: completed !== undefined && completed.place < context.end ? completed : undefined };
+  const disk = context.index
+    .effectsOf(submitted.id)
+    .find((known) => isTrace(known, ['disk-completed']));
+  const completed =
+    disk === undefined
+      ? undefined
+      : context.index.effectsOf(disk.id).find((known) => isTrace(known, ['save-completed']));
+  return {
+    submitted,
+    completed: completed !== undefined && completed.place < context.end ? completed : undefined,
+  };
 }
 
-function replicaOf(context: ExplainContext, actor: number, leader: number, from: IndexedEvent, index: number): ReplicaTrace {
+function replicaOf(
+  context: ExplainContext,
+  actor: number,
+  leader: number,
+  from: IndexedEvent,
+  index: number,
+): ReplicaTrace {
   const id = slots(context)[actor - 1]?.status?.id;
   let sent: Journey | undefined;
   let appended: IndexedEvent | undefined;
   let ack: Journey | undefined;
   for (const known of context.index.between(from.place, context.end)) {
     if (ack?.end?.event.type === 'message-delivered') break;
-    if (known.actor === leader && isTrace(known, ['message-sent']) && known.trace.message === 'MsgApp' && known.trace.to === id) {
+    if (
+      known.actor === leader &&
+      isTrace(known, ['message-sent']) &&
+      known.trace.message === 'MsgApp' &&
+      known.trace.to === id
+    ) {
       const carries = known.trace.index < index && index <= known.trace.index + known.trace.entries;
       // One that was lost is sent again: the one that got there counts.
-      if (carries && appended === undefined && sent?.end?.event.type !== 'message-delivered') sent = journeyOf(context, known) ?? sent;
-    } else if (known.actor === actor && isRaft(known, ['entries-appended']) && known.raft.first <= index && index <= known.raft.last)
+      if (carries && appended === undefined && sent?.end?.event.type !== 'message-delivered')
+        sent = journeyOf(context, known) ?? sent;
+    } else if (
+      known.actor === actor &&
+      isRaft(known, ['entries-appended']) &&
+      known.raft.first <= index &&
+      index <= known.raft.last
+    )
       appended ??= known;
     else if (appended !== undefined && known.actor === actor && isTrace(known, ['message-sent'])) {
-      if (known.trace.message === 'MsgAppResp' && !known.trace.reject && known.trace.index >= index) ack = journeyOf(context, known) ?? ack;
+      if (known.trace.message === 'MsgAppResp' && !known.trace.reject && known.trace.index >= index)
+        ack = journeyOf(context, known) ?? ack;
     }
   }
   return { actor, sent, appended, save: saveOf(context, appended), ack };
@@ -184,14 +256,28 @@ export function traceRequest(context: ExplainContext, id: number): RequestTrace 
   const client = known.actor;
   const own = ownEvents(context, known, client, known.trace.call);
   const { proposed } = own;
-  const leader = proposed === undefined ? undefined : simMemberOfId(context, nodeId(proposed.event.to))?.actor;
-  const forward = proposed?.event.forwarded === true ? sentBy(context, proposed.known, 'MsgProp') : undefined;
+  const leader =
+    proposed === undefined ? undefined : simMemberOfId(context, nodeId(proposed.event.to))?.actor;
+  const forward =
+    proposed?.event.forwarded === true ? sentBy(context, proposed.known, 'MsgProp') : undefined;
   const entry = entryTrace(context, proposed, leader, forward);
   const readAsked = sentBy(context, own.readWaiting, 'MsgReadIndex');
-  return { opened, client, ...own, forward, leader, ...entry, readAsked, readConfirmed: confirmedBy(context, own) };
+  return {
+    opened,
+    client,
+    ...own,
+    forward,
+    leader,
+    ...entry,
+    readAsked,
+    readConfirmed: confirmedBy(context, own),
+  };
 }
 
-type EntryTrace = Pick<RequestTrace, 'appended' | 'index' | 'leaderSave' | 'replicas' | 'commit' | 'told' | 'applied' | 'watched'>;
+type EntryTrace = Pick<
+  RequestTrace,
+  'appended' | 'index' | 'leaderSave' | 'replicas' | 'commit' | 'told' | 'applied' | 'watched'
+>;
 const NO_ENTRY: EntryTrace = {
   appended: undefined,
   index: undefined,
@@ -212,21 +298,32 @@ function entryTrace(
   if (proposed === undefined || leader === undefined) return NO_ENTRY;
   const appended = appendedBy(context, proposed, leader, forward);
   if (appended === undefined) return NO_ENTRY;
-  const index = Math.min(appended.event.last, appended.event.first + placeInBatch(context, proposed));
+  const index = Math.min(
+    appended.event.last,
+    appended.event.first + placeInBatch(context, proposed),
+  );
   const { place } = appended.known;
   const later = context.index.between(place, context.end);
   const firstOf = (holds: (known: IndexedEvent) => boolean): readonly IndexedEvent[] => {
     const found = new Map<number, IndexedEvent>();
-    for (const known of later) if (!found.has(known.actor) && holds(known)) found.set(known.actor, known);
+    for (const known of later)
+      if (!found.has(known.actor) && holds(known)) found.set(known.actor, known);
     return [...found.values()];
   };
-  const covers = (known: IndexedEvent): known is IndexedEvent & { readonly raft: RaftOf<'commit-advanced'> } =>
+  const covers = (
+    known: IndexedEvent,
+  ): known is IndexedEvent & { readonly raft: RaftOf<'commit-advanced'> } =>
     isRaft(known, ['commit-advanced']) && known.raft.previous < index && index <= known.raft.index;
   const committed = later.find(
-    (known) => covers(known) && known.raft.reason === 'quorum' && hasEntry(context, known, leader, appended.known, index),
+    (known) =>
+      covers(known) &&
+      known.raft.reason === 'quorum' &&
+      hasEntry(context, known, leader, appended.known, index),
   );
   const { request } = proposed.event;
-  const applied = firstOf((known) => isTrace(known, ['applied']) && known.trace.request === request);
+  const applied = firstOf(
+    (known) => isTrace(known, ['applied']) && known.trace.request === request,
+  );
   return {
     appended,
     index,
@@ -234,20 +331,36 @@ function entryTrace(
     replicas: slots(context)
       .filter(({ actor, status }) => actor !== leader && status !== undefined)
       .map(({ actor }) => replicaOf(context, actor, leader, appended.known, index)),
-    commit: committed !== undefined && covers(committed) ? { known: committed, event: committed.raft } : undefined,
+    commit:
+      committed !== undefined && covers(committed)
+        ? { known: committed, event: committed.raft }
+        : undefined,
     told:
       committed === undefined
         ? []
-        : firstOf((known) => covers(known) && known.raft.reason === 'told-by-leader' && known.place > committed.place),
+        : firstOf(
+            (known) =>
+              covers(known) &&
+              known.raft.reason === 'told-by-leader' &&
+              known.place > committed.place,
+          ),
     applied,
     watched: applied.flatMap((known) =>
-      context.index.effectsOf(known.id).filter((effect) => isTrace(effect, ['watch-delivered']) && effect.place < context.end),
+      context.index
+        .effectsOf(known.id)
+        .filter((effect) => isTrace(effect, ['watch-delivered']) && effect.place < context.end),
     ),
   };
 }
 
 /** Whether who committed an index had this entry there, and not one of its own that took its place. */
-function hasEntry(context: ExplainContext, committed: IndexedEvent, leader: number, appended: IndexedEvent, index: number): boolean {
+function hasEntry(
+  context: ExplainContext,
+  committed: IndexedEvent,
+  leader: number,
+  appended: IndexedEvent,
+  index: number,
+): boolean {
   if (committed.actor === leader) {
     const again = context.index.lastRaft(
       committed.place,
@@ -266,21 +379,30 @@ function hasEntry(context: ExplainContext, committed: IndexedEvent, leader: numb
   return own !== undefined && !own.event.proposed && own.known.place > appended.place;
 }
 
-function confirmedBy(context: ExplainContext, { readWaiting, answered }: Own): RequestTrace['readConfirmed'] {
+function confirmedBy(
+  context: ExplainContext,
+  { readWaiting, answered }: Own,
+): RequestTrace['readConfirmed'] {
   if (readWaiting === undefined) return undefined;
   const known =
     answered === undefined
       ? context.index.last(
           context.end,
-          (each) => each.actor === readWaiting.actor && each.place > readWaiting.place && isTrace(each, ['read-confirmed']),
+          (each) =>
+            each.actor === readWaiting.actor &&
+            each.place > readWaiting.place &&
+            isTrace(each, ['read-confirmed']),
         )
       : context.index.get(answered.known.cause);
-  return known !== undefined && isTrace(known, ['read-confirmed']) ? { known, event: known.trace } : undefined;
+  return known !== undefined && isTrace(known, ['read-confirmed'])
+    ? { known, event: known.trace }
+    : undefined;
 }
 
 const STREAMS = ['/Watch', '/LeaseKeepAlive', '/Observe', '/Snapshot'];
 /** Whether a call is a stream that nobody expects to end. */
-export const isStreamCall = (method: string): boolean => STREAMS.some((end) => method.endsWith(end));
+export const isStreamCall = (method: string): boolean =>
+  STREAMS.some((end) => method.endsWith(end));
 
 /** How it ended: `given-up` if the client did not wait. */
 export function outcomeOf(

@@ -6,10 +6,24 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { about, askRaft, happened, journeyReason, nameOf, simMemberAt, state, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  about,
+  askRaft,
+  happened,
+  journeyReason,
+  nameOf,
+  simMemberAt,
+  state,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
 import { cutBefore, lifeBefore, notServing, silenceOf } from '#runtime/explain/reach.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import { isStreamCall, outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
+import {
+  isStreamCall,
+  outcomeOf,
+  traceRequest,
+  type RequestTrace,
+} from '#runtime/explain/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
 import { hasLost, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
@@ -24,15 +38,24 @@ interface Answer {
 export async function whyRequest(context: ExplainContext, id: number): Promise<Answer | undefined> {
   const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
-  const member = trace.delivered === undefined ? memberAsked(context, trace)?.name : nameOf(context, trace.delivered.event.member);
+  const member =
+    trace.delivered === undefined
+      ? memberAsked(context, trace)?.name
+      : nameOf(context, trace.delivered.event.member);
   const outcome = outcomeOf(trace);
-  const state = isStreamCall(trace.opened.event.method) ? (STREAM_STATES[outcome] ?? outcome) : outcome;
+  const state = isStreamCall(trace.opened.event.method)
+    ? (STREAM_STATES[outcome] ?? outcome)
+    : outcome;
   const question: WhyQuestion = { type: 'request', label: labelOf(trace), member, state };
   return { question, ...(await requestReasons(context, trace, state)) };
 }
 
 /** A stream is done or given up when its client ends it. */
-const STREAM_STATES: Partial<Record<string, 'streams' | 'closed'>> = { waiting: 'streams', done: 'closed', 'given-up': 'closed' };
+const STREAM_STATES: Partial<Record<string, 'streams' | 'closed'>> = {
+  waiting: 'streams',
+  done: 'closed',
+  'given-up': 'closed',
+};
 
 async function requestReasons(
   context: ExplainContext,
@@ -46,7 +69,10 @@ async function requestReasons(
       return { reasons: doneReasons(context, trace), root: ended?.known };
     case 'failed':
       return {
-        reasons: [...errorReasons(trace), ...(isRefusal(trace) ? [] : await lastReasons(context, trace))],
+        reasons: [
+          ...errorReasons(trace),
+          ...(isRefusal(trace) ? [] : await lastReasons(context, trace)),
+        ],
         root: answered?.known ?? ended?.known ?? failed?.known,
       };
     case 'given-up': {
@@ -62,14 +88,20 @@ async function requestReasons(
       return { reasons: [state(context, { type: 'streams' }, opened.known)], root: opened.known };
     case 'closed': {
       const end = cancelled ?? ended?.known;
-      return { reasons: cancelled === undefined ? [] : [about({ type: 'closed-by-client', client }, cancelled)], root: end };
+      return {
+        reasons:
+          cancelled === undefined ? [] : [about({ type: 'closed-by-client', client }, cancelled)],
+        root: end,
+      };
     }
   }
 }
 
 /** What it is about: the words of its command, or the name of its method. */
 export function labelOf({ opened }: RequestTrace): string {
-  return opened.known.label === '' ? (opened.event.method.split('/').at(-1) ?? '') : opened.known.label;
+  return opened.known.label === ''
+    ? (opened.event.method.split('/').at(-1) ?? '')
+    : opened.known.label;
 }
 
 /** The member that listens at the endpoint that the client named. */
@@ -78,25 +110,39 @@ function memberAsked(context: ExplainContext, trace: RequestTrace): SimMember | 
   if (open !== undefined) return simMemberAt(context, open.member);
   const { endpoint } = trace.opened.event;
   return context.run.sim.core.slots.find((slot) =>
-    [...slot.config.clientUrls, ...slot.config.listenClientUrls].some((url) => url.endsWith(endpointOf(endpoint))),
+    [...slot.config.clientUrls, ...slot.config.listenClientUrls].some((url) =>
+      url.endsWith(endpointOf(endpoint)),
+    ),
   );
 }
 
-const UNKNOWN_EFFECT = /timed out|deadline exceeded|unavailable|leader changed|lost leader|connection|EOF/i;
+const UNKNOWN_EFFECT =
+  /timed out|deadline exceeded|unavailable|leader changed|lost leader|connection|EOF/i;
 
 /** What an error says, and whether the request may have taken effect all the same. */
-function errorOf({ answered, ended, failed }: RequestTrace): { readonly text: string; readonly effect: 'none' | 'unknown' } {
+function errorOf({ answered, ended, failed }: RequestTrace): {
+  readonly text: string;
+  readonly effect: 'none' | 'unknown';
+} {
   const text = answered?.event.message ?? ended?.event.message ?? failed?.event.reason ?? '';
-  return { text, effect: failed?.event.reason !== 'refused' && UNKNOWN_EFFECT.test(text) ? 'unknown' : 'none' };
+  return {
+    text,
+    effect: failed?.event.reason !== 'refused' && UNKNOWN_EFFECT.test(text) ? 'unknown' : 'none',
+  };
 }
 
 const errorReasons = (trace: RequestTrace): readonly WhyReason[] => [
-  about({ type: 'error', ...errorOf(trace) }, trace.answered?.known ?? trace.ended?.known ?? trace.failed?.known),
+  about(
+    { type: 'error', ...errorOf(trace) },
+    trace.answered?.known ?? trace.ended?.known ?? trace.failed?.known,
+  ),
 ];
 
 /** A member looked at it and said no: how far it had come has nothing to do with that. */
 const isRefusal = (trace: RequestTrace): boolean =>
-  trace.failed === undefined && errorOf(trace).effect === 'none' && !/no leader/.test(errorOf(trace).text);
+  trace.failed === undefined &&
+  errorOf(trace).effect === 'none' &&
+  !/no leader/.test(errorOf(trace).text);
 
 /** Where it stood, and what kept it there, just before it ended: the cluster may be another since. */
 async function lastReasons(
@@ -112,22 +158,34 @@ async function lastReasons(
 
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
   const { answered, commit, readConfirmed, index } = trace;
-  if (commit !== undefined && index !== undefined) return [...happened(context, answered?.known), ...whyCommitted(context, commit, index)];
-  return [...happened(context, answered?.known), ...(readConfirmed === undefined ? [] : happened(context, readConfirmed.known))];
+  if (commit !== undefined && index !== undefined)
+    return [...happened(context, answered?.known), ...whyCommitted(context, commit, index)];
+  return [
+    ...happened(context, answered?.known),
+    ...(readConfirmed === undefined ? [] : happened(context, readConfirmed.known)),
+  ];
 }
 
 /** Where it stands, and what keeps it there. */
-async function stuckReasons(context: ExplainContext, trace: RequestTrace): Promise<readonly WhyReason[]> {
+async function stuckReasons(
+  context: ExplainContext,
+  trace: RequestTrace,
+): Promise<readonly WhyReason[]> {
   const { delivered, received, answered, reply } = trace;
-  if (answered !== undefined) return reply === undefined && trace.ended === undefined ? answerHeld(context, trace) : [];
+  if (answered !== undefined)
+    return reply === undefined && trace.ended === undefined ? answerHeld(context, trace) : [];
   if (delivered === undefined || received === undefined) return notReceived(context, trace);
   const member = simMemberAt(context, received.actor);
   if (member === undefined) return [];
   const { life, known } = lifeBefore(context, member.actor, context.end);
   if (life !== 'up')
-    return [state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(context, known)];
+    return [
+      state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
+      ...happened(context, known),
+    ];
   if (trace.readWaiting !== undefined) return readReasons(context, trace, member);
-  if (trace.proposed === undefined) return member.status?.lead === NO_NODE ? noLeaderReasons(context, member) : [];
+  if (trace.proposed === undefined)
+    return member.status?.lead === NO_NODE ? noLeaderReasons(context, member) : [];
   return writeReasons(context, trace, member);
 }
 
@@ -141,49 +199,108 @@ function answerHeld(context: ExplainContext, trace: RequestTrace): readonly WhyR
 }
 
 /** It has not been taken by its member. */
-async function notReceived(context: ExplainContext, trace: RequestTrace): Promise<readonly WhyReason[]> {
+async function notReceived(
+  context: ExplainContext,
+  trace: RequestTrace,
+): Promise<readonly WhyReason[]> {
   const member = memberAsked(context, trace);
   if (member === undefined) return [];
   const { life, known } = lifeBefore(context, member.actor, context.end);
   if (life !== 'up')
-    return [state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(context, known)];
+    return [
+      state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
+      ...happened(context, known),
+    ];
   const cut = cutBefore(context, trace.client, member.actor, context.end);
-  if (cut.cut) return [state(context, { type: 'held-by-network', client: nameOf(context, trace.client), member: member.name }, cut.known)];
+  if (cut.cut)
+    return [
+      state(
+        context,
+        { type: 'held-by-network', client: nameOf(context, trace.client), member: member.name },
+        cut.known,
+      ),
+    ];
   if (trace.delivered !== undefined) {
     const reasons = await notServing(context, member);
-    if (reasons.length > 0) return [...reasons, ...(member.status?.lead === NO_NODE ? whyNoLeader(context, member) : [])];
+    if (reasons.length > 0)
+      return [...reasons, ...(member.status?.lead === NO_NODE ? whyNoLeader(context, member) : [])];
   }
   // Nobody ran there when it came, and the client is yet to hear of it.
   const lost = context.index
     .effectsOf(trace.opened.known.id)
     .find((known) => isTrace(known, ['message-lost']) && known.place < context.end);
-  const call = { type: 'message', kind: 'call', from: nameOf(context, trace.client), to: member.name } as const;
+  const call = {
+    type: 'message',
+    kind: 'call',
+    from: nameOf(context, trace.client),
+    to: member.name,
+  } as const;
   return lost === undefined
-    ? [state(context, { ...call, state: 'travels', micros: undefined, loss: undefined }, trace.opened.known)]
-    : [about({ ...call, state: 'lost', micros: lost.at - trace.opened.known.at, loss: isTlsLoss(lost) ? 'tls' : 'dead' }, lost)];
+    ? [
+        state(
+          context,
+          { ...call, state: 'travels', micros: undefined, loss: undefined },
+          trace.opened.known,
+        ),
+      ]
+    : [
+        about(
+          {
+            ...call,
+            state: 'lost',
+            micros: lost.at - trace.opened.known.at,
+            loss: isTlsLoss(lost) ? 'tls' : 'dead',
+          },
+          lost,
+        ),
+      ];
 }
 
-const isTlsLoss = (known: IndexedEvent): boolean => isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
+const isTlsLoss = (known: IndexedEvent): boolean =>
+  isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
 
 /** The member knows no leader to propose it to. */
 function noLeaderReasons(context: ExplainContext, member: SimMember): readonly WhyReason[] {
-  return [state(context, { type: 'waits-for-leader', member: member.name }), ...whyNoLeader(context, member)];
+  return [
+    state(context, { type: 'waits-for-leader', member: member.name }),
+    ...whyNoLeader(context, member),
+  ];
 }
 
-async function readReasons(context: ExplainContext, trace: RequestTrace, member: SimMember): Promise<readonly WhyReason[]> {
+async function readReasons(
+  context: ExplainContext,
+  trace: RequestTrace,
+  member: SimMember,
+): Promise<readonly WhyReason[]> {
   const { readConfirmed, readWaiting, readAsked } = trace;
   if (readConfirmed !== undefined) {
     const applied = member.status?.applied ?? 0;
     return applied < readConfirmed.event.index
-      ? [state(context, { type: 'waits-to-apply', member: member.name, index: readConfirmed.event.index, applied }, readConfirmed.known)]
+      ? [
+          state(
+            context,
+            {
+              type: 'waits-to-apply',
+              member: member.name,
+              index: readConfirmed.event.index,
+              applied,
+            },
+            readConfirmed.known,
+          ),
+        ]
       : [];
   }
   const lead = member.status?.lead ?? nodeId(0n);
   const leader = lead === 0n ? undefined : context.run.sim.core.slotById.get(lead);
-  const waits = state(context, { type: 'waits-for-read-index', member: member.name, leader: leader?.name }, readWaiting);
+  const waits = state(
+    context,
+    { type: 'waits-for-read-index', member: member.name, leader: leader?.name },
+    readWaiting,
+  );
   if (leader === undefined) return [waits, ...whyNoLeader(context, member)];
   const asked = readAsked === undefined ? [] : [journeyReason(context, readAsked)];
-  const silent = leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
+  const silent =
+    leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
   const isLeading = leader.life === 'up' && leader.status?.role === 'leader';
   if (isLeading && (leader === member || hasLost(context, leader))) {
     const raft = hasLost(context, leader) ? await askRaft(context, leader) : undefined;
@@ -191,16 +308,31 @@ async function readReasons(context: ExplainContext, trace: RequestTrace, member:
   }
   const reason = silent?.reason === 'unknown' && !isLeading ? 'not-leading' : silent?.reason;
   const why = { type: 'silent', member: leader.name, to: member.name } as const;
-  return [waits, ...asked, ...(reason === undefined || reason === 'unknown' ? [] : [state(context, { ...why, reason }, silent?.known)])];
+  return [
+    waits,
+    ...asked,
+    ...(reason === undefined || reason === 'unknown'
+      ? []
+      : [state(context, { ...why, reason }, silent?.known)]),
+  ];
 }
 
-async function writeReasons(context: ExplainContext, trace: RequestTrace, member: SimMember): Promise<readonly WhyReason[]> {
+async function writeReasons(
+  context: ExplainContext,
+  trace: RequestTrace,
+  member: SimMember,
+): Promise<readonly WhyReason[]> {
   const { forward, leader, index, proposed, commit } = trace;
   const leading = leader === undefined ? undefined : simMemberAt(context, leader);
   if (forward !== undefined && leading !== undefined) {
     const arrived = forward.end?.event.type === 'message-delivered';
-    const passed = state(context, { type: 'forwarded-to', member: member.name, leader: leading.name, arrived }, proposed?.known);
-    if (!arrived || index === undefined) return [passed, journeyReason(context, forward), ...leaderSilent(context, leading, member)];
+    const passed = state(
+      context,
+      { type: 'forwarded-to', member: member.name, leader: leading.name, arrived },
+      proposed?.known,
+    );
+    if (!arrived || index === undefined)
+      return [passed, journeyReason(context, forward), ...leaderSilent(context, leading, member)];
   }
   if (index === undefined || leading === undefined) return [];
   if (commit === undefined) {
@@ -213,27 +345,49 @@ async function writeReasons(context: ExplainContext, trace: RequestTrace, member
   // Who was started again since may not know any more what it committed.
   const committed = committer?.status?.commit ?? 0;
   if (committer !== undefined && committed >= index && (member.status?.commit ?? 0) < index) {
-    const untold = { type: 'not-told', member: member.name, leader: committer.name, commit: committed } as const;
+    const untold = {
+      type: 'not-told',
+      member: member.name,
+      leader: committer.name,
+      commit: committed,
+    } as const;
     return [state(context, untold, commit.known), ...leaderSilent(context, committer, member)];
   }
-  return [state(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known)];
+  return [
+    state(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known),
+  ];
 }
 
-function leaderSilent(context: ExplainContext, leader: SimMember, member: SimMember): readonly WhyReason[] {
+function leaderSilent(
+  context: ExplainContext,
+  leader: SimMember,
+  member: SimMember,
+): readonly WhyReason[] {
   const { reason, known } = silenceOf(context, leader.actor, member.actor, context.end);
   return reason === 'unknown'
     ? []
-    : [state(context, { type: 'silent', member: leader.name, to: member.name, reason }, known), ...happened(context, known)];
+    : [
+        state(context, { type: 'silent', member: leader.name, to: member.name, reason }, known),
+        ...happened(context, known),
+      ];
 }
 
 /** What a client waits for or did last. */
-export async function whyClient(context: ExplainContext, name: string): Promise<Answer | undefined> {
+export async function whyClient(
+  context: ExplainContext,
+  name: string,
+): Promise<Answer | undefined> {
   const client = [...context.run.sim.core.clients.values()].find((each) => each.name === name);
   const opened =
     client === undefined
       ? undefined
-      : context.index.lastTrace(context.end, ['call-opened'], (_event, known) => known.actor === client.actor);
-  if (opened === undefined) return { question: { type: 'client', client: name }, reasons: [], root: undefined };
+      : context.index.lastTrace(
+          context.end,
+          ['call-opened'],
+          (_event, known) => known.actor === client.actor,
+        );
+  if (opened === undefined)
+    return { question: { type: 'client', client: name }, reasons: [], root: undefined };
   return whyRequest(context, opened.known.id);
 }
 
@@ -244,6 +398,7 @@ export function callBehind(context: ExplainContext, known: IndexedEvent): Indexe
   const client = 'client' in event ? event.client : known.actor;
   return context.index.last(
     known.place + 1,
-    (each) => each.actor === client && isTrace(each, ['call-opened']) && each.trace.call === event.call,
+    (each) =>
+      each.actor === client && isTrace(each, ['call-opened']) && each.trace.call === event.call,
   );
 }

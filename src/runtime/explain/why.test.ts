@@ -12,8 +12,13 @@ const { why: whyOf, related: relatedTo, requests: requestsOf, life: requestLifeO
 const SECOND = 1_000_000;
 const eventOf = (item: FeedItem): Selection => ({ type: 'event', id: item.id, at: item.at });
 
-function factsOf<T extends WhyFact['type']>(answer: WhyAnswer, type: T): readonly Extract<WhyFact, { readonly type: T }>[] {
-  return answer.reasons.flatMap(({ fact }) => (fact.type === type ? [fact as Extract<WhyFact, { readonly type: T }>] : [])); // its type was just looked at
+function factsOf<T extends WhyFact['type']>(
+  answer: WhyAnswer,
+  type: T,
+): readonly Extract<WhyFact, { readonly type: T }>[] {
+  return answer.reasons.flatMap(({ fact }) =>
+    fact.type === type ? [fact as Extract<WhyFact, { readonly type: T }>] : [],
+  ); // its type was just looked at
 }
 
 const putLine = (lab: LiveRunFixture, member: string, key: string): string =>
@@ -54,14 +59,19 @@ describe('a leader', () => {
     // A timer cannot have run for longer than the run.
     const [timed] = factsOf(answer, 'timed-out');
     expect(timed?.micros).toBeLessThanOrEqual(lab.run.playhead);
-    expect(answer.chain.at(-1)?.fact).toMatchObject({ type: 'happened', item: { fact: { type: 'election-timeout' } } });
+    expect(answer.chain.at(-1)?.fact).toMatchObject({
+      type: 'happened',
+      item: { fact: { type: 'election-timeout' } },
+    });
   });
 
   it('that steps down did not hear a majority for an election timeout, and each silence has its reason', async () => {
     const { lab, leader, friend, others } = await minority();
     await lab.until(() => lab.items.some(({ fact }) => fact.type === 'stepped-down'));
     const answer = await whyOf(lab.inquiry, eventOf(lab.fact('stepped-down')));
-    expect(factsOf(answer, 'quorum-check')).toEqual([{ type: 'quorum-check', member: leader, active: [friend], needed: 3, of: 5 }]);
+    expect(factsOf(answer, 'quorum-check')).toEqual([
+      { type: 'quorum-check', member: leader, active: [friend], needed: 3, of: 5 },
+    ]);
     expect(
       factsOf(answer, 'silent')
         .map(({ member, reason }) => `${member} ${reason}`)
@@ -73,7 +83,11 @@ describe('a leader', () => {
 describe('a member that is added', () => {
   const ADD = 'etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680';
   /** Each line has time to end. */
-  async function typeAll(lab: LiveRunFixture, lines: readonly string[], micros = SECOND / 2): Promise<void> {
+  async function typeAll(
+    lab: LiveRunFixture,
+    lines: readonly string[],
+    micros = SECOND / 2,
+  ): Promise<void> {
     for (const line of lines) {
       await lab.type(line);
       await lab.pass(micros);
@@ -84,19 +98,31 @@ describe('a member that is added', () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
-    await typeAll(lab, [`${ADD} --learner`, 'play start etcd-4', `play partition ${leader},etcd-4`]);
+    await typeAll(lab, [
+      `${ADD} --learner`,
+      'play start etcd-4',
+      `play partition ${leader},etcd-4`,
+    ]);
     expect(lab.slot('etcd-4').status?.learner).toBe(true);
     await lab.until(() => lab.items.some(({ fact }) => fact.type === 'stepped-down'));
     const answer = await whyOf(lab.inquiry, eventOf(lab.fact('stepped-down')));
-    expect(factsOf(answer, 'quorum-check')).toEqual([{ type: 'quorum-check', member: leader, active: [], needed: 2, of: 3 }]);
+    expect(factsOf(answer, 'quorum-check')).toEqual([
+      { type: 'quorum-check', member: leader, active: [], needed: 2, of: 3 },
+    ]);
   });
 
   it('may have the next timer to fire, also for who has not heard of it', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
-    const [slow = '', removed = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
-    await typeAll(lab, [`etcdctl member remove ${lab.slot(removed).status?.id.toString(16) ?? ''}`], 6 * SECOND);
+    const [slow = '', removed = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
+    await typeAll(
+      lab,
+      [`etcdctl member remove ${lab.slot(removed).status?.id.toString(16) ?? ''}`],
+      6 * SECOND,
+    );
     await typeAll(lab, [ADD, 'play start etcd-4', `play clock ${slow} --rate 0.2`]);
     await typeAll(lab, [`play restart ${removed}`], SECOND / 100);
     const answer = await whyOf(lab.inquiry, { type: 'member', name: removed });
@@ -110,7 +136,9 @@ describe('a leader that was removed', () => {
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
     const { status, config } = lab.slot(leader);
-    await lab.type(`etcdctl --endpoints=${config.clientUrls[0] ?? ''} member remove ${status?.id.toString(16) ?? ''}`);
+    await lab.type(
+      `etcdctl --endpoints=${config.clientUrls[0] ?? ''} member remove ${status?.id.toString(16) ?? ''}`,
+    );
     await lab.until(() => lab.slot(leader).status?.voters.length === 2);
     await lab.type(`play isolate ${leader}`, 'second');
     await lab.pass(1000);
@@ -128,11 +156,17 @@ describe('a candidate', () => {
     const leader = await lab.untilLeader();
     await lab.pass(SECOND);
     await lab.type(`play kill ${leader}`);
-    await lab.until(() => lab.items.some(({ fact, at }) => fact.type === 'became-candidate' && at > 2 * SECOND));
+    await lab.until(() =>
+      lab.items.some(({ fact, at }) => fact.type === 'became-candidate' && at > 2 * SECOND),
+    );
     const answer = await whyOf(lab.inquiry, eventOf(lab.fact('became-candidate')));
     expect(factsOf(answer, 'last-heard')[0]?.leader).toBe(leader);
     expect(factsOf(answer, 'silent')).toMatchObject([{ member: leader, reason: 'dead' }]);
-    expect(factsOf(answer, 'happened').some(({ item }) => item.fact.type === 'killed' && item.member === leader)).toBe(true);
+    expect(
+      factsOf(answer, 'happened').some(
+        ({ item }) => item.fact.type === 'killed' && item.member === leader,
+      ),
+    ).toBe(true);
   });
 });
 
@@ -141,7 +175,9 @@ describe('a vote', () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [behind = '', ahead = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [behind = '', ahead = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
     await lab.type(`play kill ${behind}`);
     await lab.pass(1000);
     await lab.type(putLine(lab, leader, 'k'));
@@ -152,12 +188,19 @@ describe('a vote', () => {
     // A leader of before is still heard for a while; then the one that lacks the entry asks.
     await lab.pass(1_200_000);
     await lab.type(`play timeout ${behind}`);
-    await lab.until(() => lab.items.some(({ fact }) => fact.type === 'vote-refused' && fact.to === behind && fact.reason === 'log-behind'));
+    await lab.until(() =>
+      lab.items.some(
+        ({ fact }) =>
+          fact.type === 'vote-refused' && fact.to === behind && fact.reason === 'log-behind',
+      ),
+    );
     const item = lab.fact('vote-refused', (fact) => fact.reason === 'log-behind');
     const answer = await whyOf(lab.inquiry, eventOf(item));
     const [compared] = factsOf(answer, 'compared-logs');
     expect(compared).toMatchObject({ voter: ahead, candidate: behind, behind: true });
-    expect(compared === undefined ? 0 : compared.own.index - compared.theirs.index).toBeGreaterThan(0);
+    expect(compared === undefined ? 0 : compared.own.index - compared.theirs.index).toBeGreaterThan(
+      0,
+    );
   });
 });
 
@@ -167,7 +210,13 @@ describe('an entry', () => {
     const answer = await whyOf(lab.inquiry, { type: 'entry', member: leader, index, term });
     expect(answer.question).toEqual({ type: 'entry', member: leader, index, state: 'uncommitted' });
     expect(factsOf(answer, 'holders')).toEqual([
-      { type: 'holders', index, holders: expect.arrayContaining([leader, friend]) as string[], needed: 3, of: 5 },
+      {
+        type: 'holders',
+        index,
+        holders: expect.arrayContaining([leader, friend]) as string[],
+        needed: 3,
+        of: 5,
+      },
     ]); // a matcher has no type of its own
     expect(
       factsOf(answer, 'missing-ack')
@@ -191,13 +240,17 @@ describe('an entry', () => {
     // majority.
     const request = requestsOf(lab.inquiry).find(({ label }) => label === 'put x 1');
     const hanging = await whyOf(lab.inquiry, { type: 'request', id: request?.id ?? 0 });
-    expect(factsOf(hanging, 'missing-ack').filter(({ reason }) => reason === 'cut')).toHaveLength(4);
+    expect(factsOf(hanging, 'missing-ack').filter(({ reason }) => reason === 'cut')).toHaveLength(
+      4,
+    );
     expect(factsOf(hanging, 'message')).toEqual([]);
     const { lastIndex: index = 0, lastTerm: term = 0 } = lab.slot(leader).status ?? {};
     await lab.until(() => lab.leader === undefined);
     const answer = await whyOf(lab.inquiry, { type: 'entry', member: leader, index, term });
     expect(factsOf(answer, 'split')).toEqual([]);
-    expect(factsOf(answer, 'minority-side')).toEqual([{ type: 'minority-side', member: leader, side: [leader], needed: 3, of: 5 }]);
+    expect(factsOf(answer, 'minority-side')).toEqual([
+      { type: 'minority-side', member: leader, side: [leader], needed: 3, of: 5 },
+    ]);
   });
 
   it('is going to be replaced once another leads a newer term, and then it is gone', async () => {
@@ -205,14 +258,21 @@ describe('an entry', () => {
     await lab.until(() => lab.leader !== leader && lab.leader !== undefined);
     await lab.pass(SECOND / 5);
     const answer = await whyOf(lab.inquiry, { type: 'entry', member: leader, index, term });
-    expect(factsOf(answer, 'will-be-replaced')).toMatchObject([{ leader: lab.leader, index, ownTerm: term, theirTerm: term + 1 }]);
+    expect(factsOf(answer, 'will-be-replaced')).toMatchObject([
+      { leader: lab.leader, index, ownTerm: term, theirTerm: term + 1 },
+    ]);
     await lab.type('play heal');
     await lab.until(() => lab.items.some(({ fact }) => fact.type === 'truncated'));
     await lab.pass(SECOND / 2);
     const gone = await whyOf(lab.inquiry, { type: 'entry', member: leader, index, term });
-    expect(gone.question).toMatchObject({ type: 'entry', state: expect.stringMatching(/gone|committed/) as string }); // as above
+    expect(gone.question).toMatchObject({
+      type: 'entry',
+      state: expect.stringMatching(/gone|committed/) as string,
+    }); // as above
     const truncated = await whyOf(lab.inquiry, eventOf(lab.fact('truncated')));
-    expect(factsOf(truncated, 'conflict')).toMatchObject([{ index, ownTerm: term, newTerm: term + 1 }]);
+    expect(factsOf(truncated, 'conflict')).toMatchObject([
+      { index, ownTerm: term, newTerm: term + 1 },
+    ]);
   });
 
   it('is committed by those whose acknowledgements the leader counted', async () => {
@@ -234,11 +294,18 @@ describe('a request', () => {
     const { lab, leader } = await minority();
     const [put] = requestsOf(lab.inquiry);
     const hanging = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
-    expect(hanging.question).toEqual({ type: 'request', label: 'put x 1', member: leader, state: 'waiting' });
+    expect(hanging.question).toEqual({
+      type: 'request',
+      label: 'put x 1',
+      member: leader,
+      state: 'waiting',
+    });
     expect(factsOf(hanging, 'missing-ack')).toHaveLength(3);
     await lab.pass(6 * SECOND);
     const late = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
-    expect(late.question).toMatchObject({ state: expect.stringMatching(/given-up|failed/) as string }); // as above
+    expect(late.question).toMatchObject({
+      state: expect.stringMatching(/given-up|failed/) as string,
+    }); // as above
     expect(factsOf(late, 'deadline').length + factsOf(late, 'error').length).toBeGreaterThan(0);
   });
 
@@ -254,19 +321,25 @@ describe('a request', () => {
     const hanging = await whyOf(lab.inquiry, put);
     // The other side has the two, and leads.
     expect(factsOf(hanging, 'split')).toEqual([]);
-    expect(factsOf(hanging, 'minority-side')).toEqual([{ type: 'minority-side', member: leader, side: [leader], needed: 2, of: 3 }]);
+    expect(factsOf(hanging, 'minority-side')).toEqual([
+      { type: 'minority-side', member: leader, side: [leader], needed: 2, of: 3 },
+    ]);
     expect(factsOf(hanging, 'leads-elsewhere')).toMatchObject([{ leader: lab.leader }]);
     expect(hanging.reasons.map(({ of }) => of)).not.toContain(lab.run.playhead);
 
     await lab.until(
-      () => lab.items.some(({ fact }) => fact.type === 'answered' && fact.label === 'put x 1') || lab.run.played > 20 * SECOND,
+      () =>
+        lab.items.some(({ fact }) => fact.type === 'answered' && fact.label === 'put x 1') ||
+        lab.run.played > 20 * SECOND,
     );
     await lab.pass(SECOND);
     const ended = (await whyOf(lab.inquiry, put)).reasons.filter(({ of }) => of !== undefined);
     await lab.type('play heal');
     await lab.pass(3 * SECOND);
     const later = await whyOf(lab.inquiry, put);
-    expect(later.question).toMatchObject({ state: expect.stringMatching(/given-up|failed/) as string }); // as above
+    expect(later.question).toMatchObject({
+      state: expect.stringMatching(/given-up|failed/) as string,
+    }); // as above
     expect(factsOf(later, 'minority-side')).toHaveLength(1);
     expect(later.reasons.filter(({ of }) => of !== undefined)).toEqual(ended);
     for (const { of } of ended) expect(of).toBeLessThan(lab.run.playhead - 3 * SECOND);
@@ -283,13 +356,17 @@ describe('a request', () => {
     await lab.type(`play isolate ${leader}`, 'second');
     await lab.pass(1000);
     const put = { type: 'request', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
-    expect(factsOf(await whyOf(lab.inquiry, put), 'not-told')).toEqual([{ type: 'not-told', member: follower, leader, commit: index }]);
+    expect(factsOf(await whyOf(lab.inquiry, put), 'not-told')).toEqual([
+      { type: 'not-told', member: follower, leader, commit: index },
+    ]);
     await lab.type(`play kill ${leader} --power-loss`, 'second');
     await lab.type(`play restart ${leader}`, 'second');
     await lab.pass(SECOND / 10);
     expect(lab.slot(leader).status?.commit).toBeLessThan(index);
     const answer = await whyOf(lab.inquiry, put);
-    expect(answer.reasons.map(({ fact }) => fact)).toEqual([{ type: 'waits-to-apply', member: follower, index, applied: index - 1 }]);
+    expect(answer.reasons.map(({ fact }) => fact)).toEqual([
+      { type: 'waits-to-apply', member: follower, index, applied: index - 1 },
+    ]);
   });
 
   it('hangs at a frozen endpoint', async () => {
@@ -303,14 +380,18 @@ describe('a request', () => {
     await lab.pass(SECOND / 10);
     const [put] = requestsOf(lab.inquiry);
     const answer = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
-    expect(factsOf(answer, 'endpoint-silent')).toEqual([{ type: 'endpoint-silent', member: follower, reason: 'frozen' }]);
+    expect(factsOf(answer, 'endpoint-silent')).toEqual([
+      { type: 'endpoint-silent', member: follower, reason: 'frozen' },
+    ]);
   });
 
   it('hangs without a leader, with who is left to elect one', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [first = '', second = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [first = '', second = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
     await lab.type(`play kill ${leader}`);
     await lab.type(`play kill ${first}`);
     await lab.pass(3 * SECOND);
@@ -318,7 +399,9 @@ describe('a request', () => {
     await lab.pass(SECOND / 10);
     const [put] = requestsOf(lab.inquiry);
     const answer = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
-    expect(factsOf(answer, 'waits-for-leader')).toEqual([{ type: 'waits-for-leader', member: second }]);
+    expect(factsOf(answer, 'waits-for-leader')).toEqual([
+      { type: 'waits-for-leader', member: second },
+    ]);
     expect(factsOf(answer, 'alive')[0]).toMatchObject({ up: [second], needed: 2, of: 3 });
   });
 
@@ -326,7 +409,9 @@ describe('a request', () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [first = '', second = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [first = '', second = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
     for (const name of [leader, first, second]) await lab.type(`play kill ${name}`);
     await lab.type(`play restart ${second}`);
     await lab.pass(SECOND);
@@ -341,16 +426,23 @@ describe('a request', () => {
     await lab.type(`play restart ${first}`);
     await lab.untilLeader();
     await lab.pass(SECOND);
-    expect(factsOf(await whyOf(lab.inquiry, { type: 'member', name: second }), 'not-serving')).toEqual([]);
+    expect(
+      factsOf(await whyOf(lab.inquiry, { type: 'member', name: second }), 'not-serving'),
+    ).toEqual([]);
   });
 
   it('that reads waits for a leader that cannot hear a majority', async () => {
     const { lab, leader } = await minority();
-    await lab.type(`etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} get x`, 'second');
+    await lab.type(
+      `etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} get x`,
+      'second',
+    );
     await lab.pass(SECOND / 10);
     const read = requestsOf(lab.inquiry).find(({ label }) => label.startsWith('get'));
     const answer = await whyOf(lab.inquiry, { type: 'request', id: read?.id ?? 0 });
-    expect(factsOf(answer, 'waits-for-read-index')).toEqual([{ type: 'waits-for-read-index', member: leader, leader }]);
+    expect(factsOf(answer, 'waits-for-read-index')).toEqual([
+      { type: 'waits-for-read-index', member: leader, leader },
+    ]);
   });
 
   it('lives through call, forward, append, saves, acknowledgements, commit, apply and answer, in that order', async () => {
@@ -362,16 +454,41 @@ describe('a request', () => {
     await lab.pass(SECOND / 2);
     const [put] = requestsOf(lab.inquiry);
     const life = requestLifeOf(lab.inquiry, put?.id ?? 0);
-    expect(life).toMatchObject({ label: 'put a 1', member: follower, outcome: 'done', revision: 2 });
+    expect(life).toMatchObject({
+      label: 'put a 1',
+      member: follower,
+      outcome: 'done',
+      revision: 2,
+    });
     const kinds = life?.stages.map(({ kind }) => kind) ?? [];
-    const order = ['call', 'forward', 'append', 'replicate', 'acknowledge', 'commit', 'tell', 'answer'] as const;
-    expect(order.map((kind) => kinds.indexOf(kind))).toEqual(order.map((kind) => kinds.indexOf(kind)).sort((a, b) => a - b));
+    const order = [
+      'call',
+      'forward',
+      'append',
+      'replicate',
+      'acknowledge',
+      'commit',
+      'tell',
+      'answer',
+    ] as const;
+    expect(order.map((kind) => kinds.indexOf(kind))).toEqual(
+      order.map((kind) => kinds.indexOf(kind)).sort((a, b) => a - b),
+    );
     for (const kind of order) expect(kinds).toContain(kind);
     expect(life?.stages.filter(({ kind }) => kind === 'save')).toHaveLength(3);
-    for (const stage of life?.stages ?? []) expect(stage.to ?? stage.from).toBeGreaterThanOrEqual(stage.from);
+    for (const stage of life?.stages ?? [])
+      expect(stage.to ?? stage.from).toBeGreaterThanOrEqual(stage.from);
     const decisive = life?.stages.filter((stage) => stage.decisive) ?? [];
     expect(decisive.map(({ kind }) => kind)).toEqual(
-      expect.arrayContaining(['call', 'forward', 'append', 'save', 'acknowledge', 'commit', 'answer']),
+      expect.arrayContaining([
+        'call',
+        'forward',
+        'append',
+        'save',
+        'acknowledge',
+        'commit',
+        'answer',
+      ]),
     );
     expect(decisive.filter(({ kind }) => kind === 'acknowledge')).toHaveLength(1);
   });
@@ -383,7 +500,9 @@ describe('a message', () => {
     const lost = lab.fact('message-lost', (fact) => fact.from === leader);
     const answer = await whyOf(lab.inquiry, eventOf(lost));
     expect(factsOf(answer, 'blocked')[0]).toMatchObject({ from: leader });
-    expect(factsOf(answer, 'happened').some(({ item }) => item.fact.type === 'partitioned')).toBe(true);
+    expect(factsOf(answer, 'happened').some(({ item }) => item.fact.type === 'partitioned')).toBe(
+      true,
+    );
     const link = await whyOf(lab.inquiry, { type: 'link', from: leader, to: others[0] ?? '' });
     expect(link.question).toMatchObject({ type: 'link', state: 'cut' });
   });
@@ -398,11 +517,17 @@ describe('a call that found nobody', () => {
     await lab.type(putLine(lab, leader, 'a'));
     await lab.until(() => requestsOf(lab.inquiry).length > 0);
     const call = { type: 'message', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
-    expect((await whyOf(lab.inquiry, call)).question).toMatchObject({ type: 'message', to: leader, state: 'travels' });
+    expect((await whyOf(lab.inquiry, call)).question).toMatchObject({
+      type: 'message',
+      to: leader,
+      state: 'travels',
+    });
     await lab.pass(SECOND / 2);
     const later = await whyOf(lab.inquiry, call);
     expect(later.question).toMatchObject({ type: 'request', label: 'put a 1' });
-    expect(factsOf(later, 'endpoint-silent')).toEqual([{ type: 'endpoint-silent', member: leader, reason: 'dead' }]);
+    expect(factsOf(later, 'endpoint-silent')).toEqual([
+      { type: 'endpoint-silent', member: leader, reason: 'dead' },
+    ]);
   });
 });
 
@@ -425,7 +550,9 @@ describe('a member', () => {
     await lab.type(putLine(lab, leader, 'a'));
     await lab.pass(SECOND / 2);
     await lab.type(`play restart ${follower}`);
-    await lab.until(() => lab.slot(follower).life === 'up' && (lab.slot(follower).status?.lead ?? 0n) !== 0n);
+    await lab.until(
+      () => lab.slot(follower).life === 'up' && (lab.slot(follower).status?.lead ?? 0n) !== 0n,
+    );
     const answer = await whyOf(lab.inquiry, { type: 'member', name: follower });
     expect(factsOf(answer, 'missing-ack')).toMatchObject([{ voter: follower, reason: 'missed' }]);
   });
@@ -434,7 +561,9 @@ describe('a member', () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [follower = '', next = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [follower = '', next = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
     await lab.type(`play kill ${follower}`);
     await lab.pass(1000);
     await lab.type(putLine(lab, leader, 'a'));
@@ -454,7 +583,9 @@ describe('a member', () => {
     const lab = new LiveRunFixture(7, { snapshotCount: 4, snapshotCatchUpEntries: 1 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [follower = '', next = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [follower = '', next = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
     await lab.type(`play kill ${follower}`);
     for (let n = 0; n < 10; n++) {
       await lab.pass(SECOND / 10);
@@ -504,7 +635,10 @@ describe('a member', () => {
     await lab.pass(SECOND / 10);
     const answer = await whyOf(lab.inquiry, { type: 'member', name: leader });
     expect(answer.question).toMatchObject({ type: 'member', state: 'dead' });
-    expect(answer.chain.at(-1)?.fact).toMatchObject({ type: 'happened', item: { fact: { type: 'command', line: `play kill ${leader}` } } });
+    expect(answer.chain.at(-1)?.fact).toMatchObject({
+      type: 'happened',
+      item: { fact: { type: 'command', line: `play kill ${leader}` } },
+    });
   });
 });
 
@@ -532,7 +666,9 @@ describe('a watch', () => {
     }
     await lab.type(`etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} compact 3`);
     await lab.pass(SECOND / 2);
-    await lab.type(`etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} watch a --rev=1`);
+    await lab.type(
+      `etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} watch a --rev=1`,
+    );
     await lab.pass(SECOND / 2);
     const answer = await whyOf(lab.inquiry, eventOf(lab.fact('watch-cancelled')));
     expect(factsOf(answer, 'watch-from')).toMatchObject([{ revision: 1 }]);
@@ -552,10 +688,22 @@ describe('a reason that is chosen', () => {
       const { event: id = 0, at = 0 } = reasons.find(({ fact }) => fact.type === type) ?? {};
       return (await whyOf(lab.inquiry, { type: 'event', id, at })).question;
     };
-    expect(await behind('majority')).toMatchObject({ type: 'event', item: { fact: { type: 'became-leader' } } });
+    expect(await behind('majority')).toMatchObject({
+      type: 'event',
+      item: { fact: { type: 'became-leader' } },
+    });
     const arrival = reasons.find(({ fact }) => fact.type === 'last-heard')?.event ?? 0;
-    expect((await whyOf(lab.inquiry, { type: 'message', id: arrival })).question).toMatchObject({ type: 'message', state: 'arrived' });
-    expect(await behind('last-heard')).toEqual({ type: 'message', kind: 'heartbeat', from: leader, to: lab.leader, state: 'arrived' });
+    expect((await whyOf(lab.inquiry, { type: 'message', id: arrival })).question).toMatchObject({
+      type: 'message',
+      state: 'arrived',
+    });
+    expect(await behind('last-heard')).toEqual({
+      type: 'message',
+      kind: 'heartbeat',
+      from: leader,
+      to: lab.leader,
+      state: 'arrived',
+    });
   });
 });
 
@@ -582,20 +730,26 @@ describe('a message of before a reload', () => {
     await lab.pass(2 * SECOND);
     const sent = lab.fact('replicated');
     const context = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
-    expect((await whyOf(context, eventOf(sent))).reasons).toMatchObject([{ fact: { type: 'message', state: 'travels' }, of: sent.at }]);
+    expect((await whyOf(context, eventOf(sent))).reasons).toMatchObject([
+      { fact: { type: 'message', state: 'travels' }, of: sent.at },
+    ]);
   });
 });
 
 describe('two leaders of one term', () => {
   it('have won it by votes for themselves, each', async () => {
     const align = { at: 0, command: { type: 'timers', nodes: ['all'], mode: 'align' } } as const;
-    const lab = new LiveRunFixture(1, { nodes: 5, preVote: false, broken: ['vote-twice'] }, [align]);
+    const lab = new LiveRunFixture(1, { nodes: 5, preVote: false, broken: ['vote-twice'] }, [
+      align,
+    ]);
     const leaders = () => lab.run.sim.core.slots.filter(({ status }) => status?.role === 'leader');
     while (leaders().length < 2) await lab.pass(1000);
     expect(new Set(leaders().map(({ status }) => status?.term)).size).toBe(1);
     for (const { name } of leaders()) {
       const answer = await whyOf(lab.inquiry, { type: 'member', name });
-      expect(new Set(factsOf(answer, 'ballot').map(({ candidate }) => candidate))).toEqual(new Set([name]));
+      expect(new Set(factsOf(answer, 'ballot').map(({ candidate }) => candidate))).toEqual(
+        new Set([name]),
+      );
     }
   });
 });
@@ -607,16 +761,27 @@ describe('a leader that won before everything that is remembered', () => {
     await lab.pass(2 * SECOND);
     const term = lab.slot(leader).status?.term ?? 0;
     const context = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
-    const selections: readonly (Selection | undefined)[] = [undefined, { type: 'member', name: leader }, { type: 'term', term }];
+    const selections: readonly (Selection | undefined)[] = [
+      undefined,
+      { type: 'member', name: leader },
+      { type: 'term', term },
+    ];
     for (const selection of selections) {
       const answer = await whyOf(context, selection);
       expect(factsOf(answer, 'majority')).toMatchObject([{ needed: 2, of: 3 }]);
-      expect(answer.chain.at(-1)?.fact).toMatchObject({ type: 'happened', item: { fact: { type: 'election-timeout' } } });
+      expect(answer.chain.at(-1)?.fact).toMatchObject({
+        type: 'happened',
+        item: { fact: { type: 'election-timeout' } },
+      });
     }
     const follower = lab.run.sim.core.slots.find(({ name }) => name !== leader)?.name ?? '';
     const answer = await whyOf(context, { type: 'member', name: follower });
-    expect(factsOf(answer, 'follows')).toEqual([{ type: 'follows', member: follower, leader, term }]);
-    expect(factsOf(answer, 'happened')).toMatchObject([{ item: { fact: { type: 'became-leader' } } }]);
+    expect(factsOf(answer, 'follows')).toEqual([
+      { type: 'follows', member: follower, leader, term },
+    ]);
+    expect(factsOf(answer, 'happened')).toMatchObject([
+      { item: { fact: { type: 'became-leader' } } },
+    ]);
   });
 });
 
@@ -631,15 +796,28 @@ describe('what is related', () => {
     const { causes, effects, entries, instants } = relatedTo(lab.inquiry, eventOf(appended));
     expect(causes).toContain(lab.fact('request').id);
     expect(effects).toEqual(
-      expect.arrayContaining(lab.items.filter(({ fact }) => fact.type === 'applied' && fact.label === 'put a 1').map(({ id }) => id)),
+      expect.arrayContaining(
+        lab.items
+          .filter(({ fact }) => fact.type === 'applied' && fact.label === 'put a 1')
+          .map(({ id }) => id),
+      ),
     );
     const { lastIndex: index = 0, lastTerm: term = 0 } = lab.slot(leader).status ?? {};
     const names = lab.run.sim.core.slots.map(({ name }) => name);
     expect(entries).toHaveLength(names.length);
     expect(entries).toEqual(
-      expect.arrayContaining(names.map((member) => ({ member, index, term, side: member === leader ? 'cause' : 'effect' }))),
+      expect.arrayContaining(
+        names.map((member) => ({
+          member,
+          index,
+          term,
+          side: member === leader ? 'cause' : 'effect',
+        })),
+      ),
     );
     expect(instants).toContainEqual({ at: appended.at, side: 'cause' });
-    expect(instants.filter(({ side }) => side === 'effect').every(({ at }) => at >= appended.at)).toBe(true);
+    expect(
+      instants.filter(({ side }) => side === 'effect').every(({ at }) => at >= appended.at),
+    ).toBe(true);
   });
 });

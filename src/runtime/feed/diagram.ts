@@ -11,7 +11,15 @@ import type { RaftEvent } from '#etcd/raft/event.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
-import type { AppliedRecord, FlightRecord, SpaceTimeData, HistoryQuery, LifeRecord, RoleRecord, SaveRecord } from '#protocol/space-time.ts';
+import type {
+  AppliedRecord,
+  FlightRecord,
+  SpaceTimeData,
+  HistoryQuery,
+  LifeRecord,
+  RoleRecord,
+  SaveRecord,
+} from '#protocol/space-time.ts';
 
 /** Flights kept, of heartbeats and of everything else. */
 const HEARTBEATS_MAX = 2_000;
@@ -30,7 +38,8 @@ interface OpenSave extends SaveRecord {
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-const isHeartbeat = (kind: MessageView['kind']): boolean => kind === 'heartbeat' || kind === 'heartbeat-ack';
+const isHeartbeat = (kind: MessageView['kind']): boolean =>
+  kind === 'heartbeat' || kind === 'heartbeat-ack';
 
 /** Drops the oldest tenth of a list that is too long. */
 function bound<T>(list: T[], limit: number): void {
@@ -104,7 +113,10 @@ export class HistoryBuilder {
     const role = roleOf(event);
     if (role === undefined) return;
     const actor = eventActor(id);
-    const term = 'term' in event && typeof event.term === 'number' ? event.term : (this.#terms.get(actor) ?? 0);
+    const term =
+      'term' in event && typeof event.term === 'number'
+        ? event.term
+        : (this.#terms.get(actor) ?? 0);
     this.#terms.set(actor, term);
     this.#roles.push({ lane: this.#laneOf(id), at, role, term });
     bound(this.#roles, SPANS_MAX);
@@ -112,11 +124,16 @@ export class HistoryBuilder {
 
   /** What is known of a stretch of time: flights that touch it, and the roles and lives that hold at its beginning. */
   history({ from, to, heartbeats }: HistoryQuery): SpaceTimeData {
-    const touches = (flight: FlightRecord): boolean => flight.sentAt <= to && (flight.endedAt ?? to) >= from;
-    const flights = [...this.#flights, ...(heartbeats ? this.#heartbeats : [])].filter(touches).sort((a, b) => a.sentAt - b.sentAt);
+    const touches = (flight: FlightRecord): boolean =>
+      flight.sentAt <= to && (flight.endedAt ?? to) >= from;
+    const flights = [...this.#flights, ...(heartbeats ? this.#heartbeats : [])]
+      .filter(touches)
+      .sort((a, b) => a.sentAt - b.sentAt);
     return {
       since: this.#since ?? 0,
-      members: Array.from({ length: this.#actorNames.members }, (_, i) => this.#actorNames.actorName(i + 1)),
+      members: Array.from({ length: this.#actorNames.members }, (_, i) =>
+        this.#actorNames.actorName(i + 1),
+      ),
       clients: [...this.#clients],
       flights: flights.slice(-ANSWER_MAX),
       roles: this.#roles.filter((record) => record.at <= to),
@@ -137,7 +154,11 @@ export class HistoryBuilder {
     const flights = (from: readonly FlightRecord[]): Mutable<FlightRecord>[] =>
       from
         .filter(({ sentAt }) => sentAt <= at)
-        .map((flight) => ((flight.endedAt ?? Infinity) <= at ? flight : { ...flight, endedAt: undefined, lost: false }));
+        .map((flight) =>
+          (flight.endedAt ?? Infinity) <= at
+            ? flight
+            : { ...flight, endedAt: undefined, lost: false },
+        );
     this.#flights.unshift(...flights(earlier.#flights));
     this.#heartbeats.unshift(...flights(earlier.#heartbeats));
     for (const flight of [...this.#flights, ...this.#heartbeats])
@@ -195,7 +216,13 @@ export class HistoryBuilder {
   }
 
   #call(event: Extract<TraceEvent, { readonly type: 'call-delivered' }>, label: string): void {
-    if (event.what === 'end' || event.what === 'half-close' || event.what === 'cancel' || event.what === 'window') return;
+    if (
+      event.what === 'end' ||
+      event.what === 'half-close' ||
+      event.what === 'cancel' ||
+      event.what === 'window'
+    )
+      return;
     const client = this.#actorNames.actorName(event.client);
     const member = this.#actorNames.actorName(event.member);
     if (event.client < FIRST_CLIENT) return;

@@ -35,7 +35,11 @@ class Stage {
       for (const event of decodeTrace(bytes)) this.ids.add(event.id);
       for (const item of this.feed.add(bytes)) this.tape.add(item);
     };
-    this.sim = Simulator.begin({ spec: newRunSpec(5, defaultRunOptions()), programs: PROGRAMS, sink: { block } });
+    this.sim = Simulator.begin({
+      spec: newRunSpec(5, defaultRunOptions()),
+      programs: PROGRAMS,
+      sink: { block },
+    });
   }
 
   collect(): void {
@@ -47,7 +51,11 @@ class Stage {
   }
 
   until(holds: () => boolean): void {
-    expect(playWhileNot(this.sim, this.host, holds, simTime(this.sim.now + 60 * SECOND), () => this.collect())).toBe(true);
+    expect(
+      playWhileNot(this.sim, this.host, holds, simTime(this.sim.now + 60 * SECOND), () =>
+        this.collect(),
+      ),
+    ).toBe(true);
   }
 
   leader(): string {
@@ -58,12 +66,24 @@ class Stage {
   put(process: string, key: string, member: string): void {
     const endpoint = this.sim.core.slots.find((s) => s.name === member)?.config.clientUrls[0] ?? '';
     const argv = ['etcdctl', '--endpoints', endpoint, 'put', key, '1'];
-    expect(this.sim.submit({ type: 'start', process, client: 'you', argv, env: {}, stdin: undefined, columns: 80 }).type).toBe('ok');
+    expect(
+      this.sim.submit({
+        type: 'start',
+        process,
+        client: 'you',
+        argv,
+        env: {},
+        stdin: undefined,
+        columns: 80,
+      }).type,
+    ).toBe('ok');
   }
 
   look(): readonly MessageView[] {
-    return this.flights.look(this.sim.core.agenda.entries(), (client, call) => this.sim.core.clients.get(client)?.calls.get(call)?.method)
-      .messages;
+    return this.flights.look(
+      this.sim.core.agenda.entries(),
+      (client, call) => this.sim.core.clients.get(client)?.calls.get(call)?.method,
+    ).messages;
   }
 
   frame(): Frame {
@@ -119,7 +139,10 @@ describe('the feed of a leader that is cut off and comes back', () => {
     // Members start at 0 and heard nobody since; etcd lets 8 of the first 10 ticks pass at once (its adjustTicks).
     expect(first?.fact).toMatchObject({ afterMicros: first?.at, skipped: true });
     expect(first?.at).toBe(((first?.fact.ticks ?? 0) - 8) * 100_000);
-    expect(later?.fact).toMatchObject({ afterMicros: (later?.fact.ticks ?? 0) * 100_000, skipped: false });
+    expect(later?.fact).toMatchObject({
+      afterMicros: (later?.fact.ticks ?? 0) * 100_000,
+      skipped: false,
+    });
     const won = stage.facts('became-leader');
     expect(won[0]).toMatchObject({ member: old, term: 2, fact: { voters: 3 } });
     expect(won[0]?.fact.votes).toBeGreaterThanOrEqual(2);
@@ -136,23 +159,38 @@ describe('the feed of a leader that is cut off and comes back', () => {
 
   it('says what was lost on cut links, but not each heartbeat', () => {
     const lost = stage.facts('message-lost');
-    expect(lost.some((l) => l.fact.kind === 'MsgApp' && l.fact.from === old && l.fact.reason === 'cut')).toBe(true);
+    expect(
+      lost.some((l) => l.fact.kind === 'MsgApp' && l.fact.from === old && l.fact.reason === 'cut'),
+    ).toBe(true);
     expect(lost.every((l) => l.fact.kind !== 'MsgHeartbeat')).toBe(true);
   });
 
   it('says that the entry of the minority was cut off the log, and what took its place', () => {
     const appended = stage.facts('appended', old).find((f) => f.fact.label === 'put lost 1');
     expect(appended).toBeDefined();
-    expect(stage.facts('truncated', old)[0]?.fact).toMatchObject({ from: appended?.fact.index, existingTerm: 2, newTerm: 3 });
+    expect(stage.facts('truncated', old)[0]?.fact).toMatchObject({
+      from: appended?.fact.index,
+      existingTerm: 2,
+      newTerm: 3,
+    });
     expect(stage.facts('committed').every((f) => f.fact.holders.length >= 2)).toBe(true);
     expect(stage.facts('applied').some((f) => f.fact.label === 'put lost 1')).toBe(false);
     expect(stage.facts('applied', old).some((f) => f.fact.label === 'put kept 1')).toBe(true);
   });
 
   it('tells the requests with their words from beginning to end', () => {
-    expect(stage.facts('request', fresh)[0]?.fact).toEqual({ type: 'request', client: 'you', label: 'put kept 1' });
-    expect(stage.facts('answered', fresh)[0]?.fact).toMatchObject({ label: 'put kept 1', ok: true });
-    expect(stage.facts('replicated', fresh).some((f) => f.fact.count > 0 && f.fact.to.length > 0)).toBe(true);
+    expect(stage.facts('request', fresh)[0]?.fact).toEqual({
+      type: 'request',
+      client: 'you',
+      label: 'put kept 1',
+    });
+    expect(stage.facts('answered', fresh)[0]?.fact).toMatchObject({
+      label: 'put kept 1',
+      ok: true,
+    });
+    expect(
+      stage.facts('replicated', fresh).some((f) => f.fact.count > 0 && f.fact.to.length > 0),
+    ).toBe(true);
     expect(stage.facts('acknowledged', fresh).length).toBeGreaterThan(0);
   });
 
@@ -167,11 +205,19 @@ describe('the feed of a leader that is cut off and comes back', () => {
 
   it('has bands of terms and marks on the tape', () => {
     const tape = stage.tape.take() ?? [];
-    expect(tape.flatMap((t) => (t.type === 'term' ? [[t.term, t.leader]] : [])).filter(([, leader]) => leader !== undefined)).toEqual([
+    expect(
+      tape
+        .flatMap((t) => (t.type === 'term' ? [[t.term, t.leader]] : []))
+        .filter(([, leader]) => leader !== undefined),
+    ).toEqual([
       [2, old],
       [3, fresh],
     ]);
-    expect(tape.flatMap((t) => (t.type === 'mark' && (t.kind === 'cut' || t.kind === 'heal') ? [t.kind] : []))).toEqual(['cut', 'heal']);
+    expect(
+      tape.flatMap((t) =>
+        t.type === 'mark' && (t.kind === 'cut' || t.kind === 'heal') ? [t.kind] : [],
+      ),
+    ).toEqual(['cut', 'heal']);
     expect(stage.tape.take()).toBeUndefined();
   });
 });
@@ -195,11 +241,23 @@ describe('what is on its way', () => {
     const appends = stage.look().filter((m) => m.kind === 'append' && m.entries > 0);
     for (const append of appends) {
       expect(append.from).toBe(leader);
-      expect(append.fields.map(([name]) => name)).toEqual(['type', 'from', 'to', 'term', 'logTerm', 'index', 'entries', 'commit']);
+      expect(append.fields.map(([name]) => name)).toEqual([
+        'type',
+        'from',
+        'to',
+        'term',
+        'logTerm',
+        'index',
+        'entries',
+        'commit',
+      ]);
       expect(append.lost).toEqual(append.to === other ? { at: 1, reason: 'dead' } : undefined);
     }
     expect(appends.length).toBeGreaterThan(0);
-    expect(stage.frame().members.find((m) => m.name === other)).toMatchObject({ life: 'dead', timer: undefined });
+    expect(stage.frame().members.find((m) => m.name === other)).toMatchObject({
+      life: 'dead',
+      timer: undefined,
+    });
     const timer = stage.frame().members.find((m) => m.name !== leader && m.name !== other)?.timer;
     expect(timer?.firesAt).toBeGreaterThan(stage.sim.now);
     expect(timer?.startedAt).toBeLessThanOrEqual(stage.sim.now);

@@ -16,7 +16,12 @@ import { newRaftMemory, raftFact, type RaftMemory } from '#runtime/feed/raft-fac
 import { decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
-import { TRACE_SCHEMA, decodeTraceEvent, forEachRecord, type TraceEvent } from '#etcd/trace/event.ts';
+import {
+  TRACE_SCHEMA,
+  decodeTraceEvent,
+  forEachRecord,
+  type TraceEvent,
+} from '#etcd/trace/event.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
 /** Facts that are kept for an update; the oldest are dropped. */
@@ -25,7 +30,10 @@ const PENDING_MAX = 500;
 const EAGER_BYTES_MAX = 256 * 1024;
 const MEMORY_MAX = 20_000;
 
-const LIFE_KINDS: ReadonlySet<number> = new Set<number>([...Array.from({ length: 30 }, (_, kind) => kind), TRACE_SCHEMA.raft.kind]);
+const LIFE_KINDS: ReadonlySet<number> = new Set<number>([
+  ...Array.from({ length: 30 }, (_, kind) => kind),
+  TRACE_SCHEMA.raft.kind,
+]);
 /** Of the core's events, those that an overloaded feed still decodes, by their stable number. */
 const LIFE_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type']>([
   'became-follower',
@@ -53,7 +61,12 @@ export class FeedBuilder {
   readonly #actorNames: ActorNames;
   readonly #labels = new Labels();
   readonly #raft = new Map<number, RaftMemory>();
-  readonly #memory: EventMemory = { messages: new Map(), acknowledged: new Map(), saves: new Map(), lostTicks: new Map() };
+  readonly #memory: EventMemory = {
+    messages: new Map(),
+    acknowledged: new Map(),
+    saves: new Map(),
+    lostTicks: new Map(),
+  };
   readonly #labelByCall = new Map<string, string>();
   readonly #labelByRequest = new Map<bigint, string>();
   /** The label of the newest proposal of a member that has not left it yet. */
@@ -72,7 +85,12 @@ export class FeedBuilder {
    * @param past facts of before a reload: they are taken first
    * @param listener hears every event that is decoded
    */
-  constructor(actorNames: ActorNames, seq = 0, past: readonly FeedItem[] = [], listener?: EventListener) {
+  constructor(
+    actorNames: ActorNames,
+    seq = 0,
+    past: readonly FeedItem[] = [],
+    listener?: EventListener,
+  ) {
     this.#actorNames = actorNames;
     this.#listener = listener;
     this.#seq = seq;
@@ -95,7 +113,8 @@ export class FeedBuilder {
       else this.#addEvent(event);
     });
     const facts = this.#pending.slice(from);
-    if (this.#pending.length > PENDING_MAX) this.#pending.splice(0, this.#pending.length - PENDING_MAX);
+    if (this.#pending.length > PENDING_MAX)
+      this.#pending.splice(0, this.#pending.length - PENDING_MAX);
     return facts;
   }
 
@@ -121,7 +140,15 @@ export class FeedBuilder {
 
   /** A fact that is no event of the trace. */
   note(at: number, fact: FeedEvent): FeedItem {
-    const item: FeedItem = { seq: ++this.#seq, id: 0, cause: 0, at, member: undefined, term: undefined, fact };
+    const item: FeedItem = {
+      seq: ++this.#seq,
+      id: 0,
+      cause: 0,
+      at,
+      member: undefined,
+      term: undefined,
+      fact,
+    };
     this.#pending.push(item);
     return item;
   }
@@ -147,13 +174,16 @@ export class FeedBuilder {
     const label = this.#labels.note(
       event.id,
       event.cause,
-      raft.type === 'entries-appended' && raft.proposed ? this.#takeProposed(actor, event.at) : undefined,
+      raft.type === 'entries-appended' && raft.proposed
+        ? this.#takeProposed(actor, event.at)
+        : undefined,
     );
     this.#listener?.addRaft(event.id, event.at, raft, event.cause, label);
     const memory = this.#raft.get(actor) ?? this.#newRaftMemory(actor);
     this.#raft.set(actor, memory);
     const fact = raftFact(raft, memory, this.#actorNames, label, event.at);
-    if (fact !== undefined) this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
+    if (fact !== undefined)
+      this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
   }
 
   /** Who led when the facts of before ended: what they do next is told of a leader. */
@@ -162,7 +192,11 @@ export class FeedBuilder {
   }
 
   #newRaftMemory(actor: number): RaftMemory {
-    const fresh = newRaftMemory(this.#actorNames.members, this.#actorNames.actorName(actor), this.#refusals);
+    const fresh = newRaftMemory(
+      this.#actorNames.members,
+      this.#actorNames.actorName(actor),
+      this.#refusals,
+    );
     const term = this.#leaders.get(fresh.name);
     this.#leaders.delete(fresh.name);
     return term === undefined ? fresh : { ...fresh, role: 'leader', term };
@@ -171,15 +205,28 @@ export class FeedBuilder {
   #addEvent(event: TraceEvent): void {
     // A member that starts anew leads nobody and has proposed nothing, whatever it did before it died.
     if (event.type === 'member-started') {
-      this.#raft.set(event.member, { ...this.#newRaftMemory(event.member), role: 'follower', startedAt: event.at });
+      this.#raft.set(event.member, {
+        ...this.#newRaftMemory(event.member),
+        role: 'follower',
+        startedAt: event.at,
+      });
       this.#proposedBy.delete(event.member);
     }
-    const label = this.#labels.note(event.id, event.cause, ownLabel(event) ?? this.#labelOfRequest(event));
+    const label = this.#labels.note(
+      event.id,
+      event.cause,
+      ownLabel(event) ?? this.#labelOfRequest(event),
+    );
     this.#noteRequest(event, label);
     this.#listener?.add(event, label);
     const found = eventFact(event, this.#memory, this.#actorNames, label);
     if (found !== undefined)
-      this.#push(event, found.fact, found.member ?? memberOfEvent(this.#actorNames, event.id), this.#raft.get(eventActor(event.id))?.term);
+      this.#push(
+        event,
+        found.fact,
+        found.member ?? memberOfEvent(this.#actorNames, event.id),
+        this.#raft.get(eventActor(event.id))?.term,
+      );
   }
 
   /**
@@ -187,15 +234,20 @@ export class FeedBuilder {
    * nobody's request, such as a publish, is about nothing that came before it.
    */
   #labelOfRequest(event: TraceEvent): string | undefined {
-    if (event.type === 'message-sent' && event.message === 'MsgProp') return this.#takeProposed(eventActor(event.id), event.at) ?? '';
+    if (event.type === 'message-sent' && event.message === 'MsgProp')
+      return this.#takeProposed(eventActor(event.id), event.at) ?? '';
     if (event.type === 'applied') return this.#labelByRequest.get(event.request) ?? '';
-    if (event.type === 'request-proposed') return this.#labelByCall.get(`${event.client}/${event.call}`) ?? '';
-    return event.type === 'request-answered' ? this.#labelByCall.get(`${event.client}/${event.call}`) : undefined;
+    if (event.type === 'request-proposed')
+      return this.#labelByCall.get(`${event.client}/${event.call}`) ?? '';
+    return event.type === 'request-answered'
+      ? this.#labelByCall.get(`${event.client}/${event.call}`)
+      : undefined;
   }
 
   #noteRequest(event: TraceEvent, label: string): void {
     if (label === '') return;
-    if (event.type === 'request-received') this.#labelByCall.set(`${event.client}/${event.call}`, label);
+    if (event.type === 'request-received')
+      this.#labelByCall.set(`${event.client}/${event.call}`, label);
     else if (event.type === 'request-proposed') {
       this.#labelByRequest.set(event.request, label);
       this.#proposedBy.set(eventActor(event.id), { label, at: event.at });
@@ -212,7 +264,12 @@ export class FeedBuilder {
     return proposed?.at === at ? proposed.label : undefined;
   }
 
-  #push(event: TraceEvent, fact: FeedEvent, member: string | undefined, term: number | undefined): void {
+  #push(
+    event: TraceEvent,
+    fact: FeedEvent,
+    member: string | undefined,
+    term: number | undefined,
+  ): void {
     const last = this.#pending.at(-1);
     if (
       fact.type === 'replicated' &&
@@ -222,7 +279,10 @@ export class FeedBuilder {
       last.fact.index === fact.index
     ) {
       // The same entries to another follower: one fact.
-      this.#pending[this.#pending.length - 1] = { ...last, fact: { ...last.fact, to: [...last.fact.to, ...fact.to] } };
+      this.#pending[this.#pending.length - 1] = {
+        ...last,
+        fact: { ...last.fact, to: [...last.fact.to, ...fact.to] },
+      };
       return;
     }
     this.#pending.push({
@@ -247,7 +307,8 @@ export class FeedBuilder {
 
 /** The label that an event begins: a program's command line, or the request of an outside client. */
 function ownLabel(event: TraceEvent): string | undefined {
-  if (event.type === 'command') return externalRequestLabel(decodePlain(event.command) as unknown as SimCommand); // written by the world
+  if (event.type === 'command')
+    return externalRequestLabel(decodePlain(event.command) as unknown as SimCommand); // written by the world
   if (event.type !== 'process-started') return undefined;
   const argv = decodePlain(event.argv);
   return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;

@@ -1,11 +1,20 @@
 /** The newest client requests, for the Safety panel. Checkpoints carry them. */
 
-import { operationName, type Operation, type Request } from '#analysis/checker/history/operations.ts';
+import {
+  operationName,
+  type Operation,
+  type Request,
+} from '#analysis/checker/history/operations.ts';
 import { requestText } from '#analysis/checker/history/text.ts';
 import { rememberIn } from '#analysis/checker/report/remember.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
-import { OPERATIONS_MAX, type ClientOperation, type Operations, type OperationsQuery } from '#protocol/explain/operations.ts';
+import {
+  OPERATIONS_MAX,
+  type ClientOperation,
+  type Operations,
+  type OperationsQuery,
+} from '#protocol/explain/operations.ts';
 
 /** Longer texts are cut. */
 const TEXT_MAX = 80;
@@ -15,7 +24,9 @@ const KEY_CHARS_MAX = 2000;
 type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
 
 /** An operation is formatted only when it is shown or saved. Under load, most are dropped before that. */
-type Entry = ClientOperation | { readonly member: string | undefined; readonly raw: Opened & Partial<Operation> };
+type Entry =
+  | ClientOperation
+  | { readonly member: string | undefined; readonly raw: Opened & Partial<Operation> };
 
 /** Mutable; one for each run. */
 export class OperationLog {
@@ -51,11 +62,19 @@ export class OperationLog {
   /** Returns the operations that overlap a time range, oldest first. */
   operations({ from, to }: OperationsQuery): Operations {
     const { since, operations } = this.save();
-    return { since, operations: operations.filter(({ invokedAt, returnedAt = Infinity }) => invokedAt <= to && returnedAt >= from) };
+    return {
+      since,
+      operations: operations.filter(
+        ({ invokedAt, returnedAt = Infinity }) => invokedAt <= to && returnedAt >= from,
+      ),
+    };
   }
 }
 
-function viewOf(operation: Opened & Partial<Operation>, member: string | undefined): ClientOperation {
+function viewOf(
+  operation: Opened & Partial<Operation>,
+  member: string | undefined,
+): ClientOperation {
   const { client, call, request, invokedAt, returnedAt = Infinity, outcome } = operation;
   const text = requestText(request);
   return {
@@ -80,8 +99,12 @@ function subjectOf(request: Request): Pick<ClientOperation, 'kind' | 'key'> {
   switch (request.type) {
     case 'txn': {
       const [action, ...others] = [...request.success, ...request.failure];
-      const key = action === undefined ? '' : readable(action.type === 'put' ? action.key : action.range.start);
-      if (action === undefined || others.length > 0 || request.guards.length > 0) return { kind: 'txn', key };
+      const key =
+        action === undefined
+          ? ''
+          : readable(action.type === 'put' ? action.key : action.range.start);
+      if (action === undefined || others.length > 0 || request.guards.length > 0)
+        return { kind: 'txn', key };
       return { kind: action.type === 'range' ? 'get' : action.type, key };
     }
     case 'lease-grant':
@@ -96,11 +119,15 @@ function subjectOf(request: Request): Pick<ClientOperation, 'kind' | 'key'> {
 }
 
 /** What it put, or what a read of one key showed. */
-function shownBy({ request, outcome }: Opened & Partial<Operation>): Pick<ClientOperation, 'value'> {
+function shownBy({
+  request,
+  outcome,
+}: Opened & Partial<Operation>): Pick<ClientOperation, 'value'> {
   if (request.type !== 'txn') return { value: undefined };
   const [action] = request.success;
   if (action?.type === 'put') return { value: readable(action.value) };
-  const [result] = outcome?.type === 'ok' && outcome.answer.type === 'txn' ? outcome.answer.results : [];
+  const [result] =
+    outcome?.type === 'ok' && outcome.answer.type === 'txn' ? outcome.answer.results : [];
   const [kv] = result?.type === 'range' ? result.kvs : [];
   return { value: kv === undefined ? undefined : readable(kv.value) };
 }

@@ -21,7 +21,11 @@ export interface RaftMemory {
   readonly refusals: Map<string, boolean>;
 }
 
-export const newRaftMemory = (voters: number, name: string, refusals: Map<string, boolean>): RaftMemory => ({
+export const newRaftMemory = (
+  voters: number,
+  name: string,
+  refusals: Map<string, boolean>,
+): RaftMemory => ({
   term: 0,
   role: 'follower',
   votes: 0,
@@ -44,8 +48,15 @@ const REFUSALS = {
  * @param label of the request that it is about, or ''
  * @param at virtual µs
  */
-export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: ActorNames, label: string, at: number): FeedEvent | undefined {
-  const name = (id: NodeId): string | undefined => (id === 0n ? undefined : actorNames.nodeName(id));
+export function raftFact(
+  event: RaftEvent,
+  memory: RaftMemory,
+  actorNames: ActorNames,
+  label: string,
+  at: number,
+): FeedEvent | undefined {
+  const name = (id: NodeId): string | undefined =>
+    id === 0n ? undefined : actorNames.nodeName(id);
   switch (event.type) {
     case 'switched-to-configuration':
       memory.voters = event.config.voters.length;
@@ -70,13 +81,21 @@ export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: Actor
       return undefined;
     case 'election-started':
       return event.reason === 'timeout'
-        ? timedOut(event.ticks, event.ticks * actorNames.heartbeatMicros, at - (memory.startedAt ?? -Infinity))
+        ? timedOut(
+            event.ticks,
+            event.ticks * actorNames.heartbeatMicros,
+            at - (memory.startedAt ?? -Infinity),
+          )
         : undefined;
     case 'votes-counted':
       memory.votes = event.granted;
       return undefined;
     case 'vote-cast':
-      return { type: 'vote-granted', to: actorNames.nodeName(event.peer), pre: event.message === 'MsgPreVote' };
+      return {
+        type: 'vote-granted',
+        to: actorNames.nodeName(event.peer),
+        pre: event.message === 'MsgPreVote',
+      };
     case 'vote-rejected':
       return {
         type: 'vote-refused',
@@ -98,19 +117,36 @@ export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: Actor
       memory.term = event.term;
       return { type: 'became-follower', lead: actorNames.nodeName(event.leader) };
     case 'entries-appended':
-      return event.proposed ? { type: 'appended', index: event.last, count: event.last - event.first + 1, label } : undefined;
+      return event.proposed
+        ? { type: 'appended', index: event.last, count: event.last - event.first + 1, label }
+        : undefined;
     case 'append-rejected':
       memory.refusals.set(`${memory.name}/${event.index}`, event.ownTerm === 0);
       return undefined;
     case 'append-rejection-received': {
       const from = actorNames.nodeName(event.peer);
-      return { type: 'append-refused', index: event.index, hint: event.hint, from, missing: memory.refusals.get(`${from}/${event.index}`) };
+      return {
+        type: 'append-refused',
+        index: event.index,
+        hint: event.hint,
+        from,
+        missing: memory.refusals.get(`${from}/${event.index}`),
+      };
     }
     case 'conflict-found':
-      return { type: 'truncated', from: event.index, existingTerm: event.existingTerm, newTerm: event.conflictingTerm };
+      return {
+        type: 'truncated',
+        from: event.index,
+        existingTerm: event.existingTerm,
+        newTerm: event.conflictingTerm,
+      };
     case 'commit-advanced':
       return event.reason === 'quorum'
-        ? { type: 'committed', index: event.index, holders: event.acks.map((id) => actorNames.nodeName(id)) }
+        ? {
+            type: 'committed',
+            index: event.index,
+            holders: event.acks.map((id) => actorNames.nodeName(id)),
+          }
         : undefined;
     case 'snapshot-sent':
       return { type: 'snapshot-sent', to: actorNames.nodeName(event.peer), index: event.index };
@@ -121,7 +157,12 @@ export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: Actor
 
 /** A timer cannot have run for longer than the process. */
 function timedOut(ticks: number, micros: number, running: number): FeedEvent {
-  return { type: 'election-timeout', afterMicros: Math.min(micros, running), ticks, skipped: running < micros };
+  return {
+    type: 'election-timeout',
+    afterMicros: Math.min(micros, running),
+    ticks,
+    skipped: running < micros,
+  };
 }
 
 function becameFollower(
@@ -134,8 +175,14 @@ function becameFollower(
   memory.term = event.term;
   if (led) {
     if (event.reason === 'quorum-not-active')
-      return { type: 'stepped-down', reason: 'quorum-lost', byMember: undefined, newTerm: undefined };
-    if (event.reason === 'left-voters') return { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined };
+      return {
+        type: 'stepped-down',
+        reason: 'quorum-lost',
+        byMember: undefined,
+        newTerm: undefined,
+      };
+    if (event.reason === 'left-voters')
+      return { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined };
     return { type: 'stepped-down', reason: 'higher-term', byMember: lead, newTerm: event.term };
   }
   // A leader that is found is told by `leader-found`; the start of a process has its own fact.

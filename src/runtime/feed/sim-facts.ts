@@ -17,7 +17,10 @@ export interface EventMemory {
   /** The highest index that one member acknowledged to another: `from/to`. */
   readonly acknowledged: Map<string, number>;
   /** Writes under way: `actor/op`. */
-  readonly saves: Map<string, { readonly bytes: number; readonly entries: number; readonly lastIndex: number }>;
+  readonly saves: Map<
+    string,
+    { readonly bytes: number; readonly entries: number; readonly lastIndex: number }
+  >;
   /** Ticks lost to the write under way, by actor. */
   readonly lostTicks: Map<number, number>;
 }
@@ -29,11 +32,16 @@ interface SentMessage {
   readonly reject: boolean;
 }
 
-const QUIET_LOSSES: ReadonlySet<string> = new Set(['MsgHeartbeat', 'MsgHeartbeatResp', 'MsgAppResp']);
+const QUIET_LOSSES: ReadonlySet<string> = new Set([
+  'MsgHeartbeat',
+  'MsgHeartbeatResp',
+  'MsgAppResp',
+]);
 type LossReason = Extract<FeedEvent, { readonly type: 'message-lost' }>['reason'];
 const lossReason = (text: string): LossReason =>
   text === 'cut' || text === 'loss' || text === 'dead' || text === 'tls' ? text : 'dropped';
-const memberSides = (text: string): readonly (readonly string[])[] => (text === '' ? [] : text.split(' / ').map((side) => side.split(',')));
+const memberSides = (text: string): readonly (readonly string[])[] =>
+  text === '' ? [] : text.split(' / ').map((side) => side.split(','));
 
 /** An event's fact, if it has one, and the member that it happened at when that is not the event's actor. */
 export function eventFact(
@@ -50,7 +58,10 @@ function simFact(
   memory: EventMemory,
   actorNames: ActorNames,
 ): { readonly fact: FeedEvent; readonly member?: string } | undefined {
-  const at = (member: number, fact: FeedEvent): { readonly fact: FeedEvent; readonly member: string } => ({
+  const at = (
+    member: number,
+    fact: FeedEvent,
+  ): { readonly fact: FeedEvent; readonly member: string } => ({
     fact,
     member: actorNames.actorName(member),
   });
@@ -74,9 +85,17 @@ function simFact(
     case 'member-stopped':
       return at(event.member, { type: 'stopped', reason: event.reason });
     case 'crash-point-armed':
-      return at(event.member, { type: 'crash-armed', point: event.point, powerLoss: event.powerLoss });
+      return at(event.member, {
+        type: 'crash-armed',
+        point: event.point,
+        powerLoss: event.powerLoss,
+      });
     case 'crash-point-reached':
-      return at(event.member, { type: 'crash-point', point: event.point, powerLoss: event.powerLoss });
+      return at(event.member, {
+        type: 'crash-point',
+        point: event.point,
+        powerLoss: event.powerLoss,
+      });
     case 'disk-changed':
       return at(event.member, { type: 'disk-changed', setting: event.setting });
     case 'clock-changed':
@@ -84,16 +103,33 @@ function simFact(
     case 'timer-set':
       return at(event.member, { type: 'timer-set', ticks: event.ticks });
     case 'client-changed':
-      return { fact: { type: 'client-changed', client: actorNames.actorName(event.client), blind: event.setting === 'retry=blind' } };
+      return {
+        fact: {
+          type: 'client-changed',
+          client: actorNames.actorName(event.client),
+          blind: event.setting === 'retry=blind',
+        },
+      };
     case 'call-retried':
-      return { fact: { type: 'retried', client: actorNames.actorName(event.client), endpoint: event.endpoint } };
+      return {
+        fact: {
+          type: 'retried',
+          client: actorNames.actorName(event.client),
+          endpoint: event.endpoint,
+        },
+      };
     case 'network-partitioned':
       return { fact: { type: 'partitioned', sides: memberSides(event.sides) } };
     case 'network-healed':
       return { fact: { type: 'healed' } };
     case 'link-changed':
       return {
-        fact: { type: 'link-changed', from: actorNames.actorName(event.from), to: actorNames.actorName(event.to), setting: event.setting },
+        fact: {
+          type: 'link-changed',
+          from: actorNames.actorName(event.from),
+          to: actorNames.actorName(event.to),
+          setting: event.setting,
+        },
       };
     case 'message-delivered': {
       const fact = acknowledged(event, memory, actorNames);
@@ -141,13 +177,26 @@ function memberFact(
   if ('client' in event && event.client === INNER_CLIENT) return undefined;
   switch (event.type) {
     case 'message-sent':
-      memory.messages.set(event.id, { kind: event.message, index: event.index, reject: event.reject });
+      memory.messages.set(event.id, {
+        kind: event.message,
+        index: event.index,
+        reject: event.reject,
+      });
       if (event.message !== 'MsgApp' || event.entries === 0) return undefined;
       return {
-        fact: { type: 'replicated', index: event.index + event.entries, count: event.entries, to: [actorNames.nodeName(nodeId(event.to))] },
+        fact: {
+          type: 'replicated',
+          index: event.index + event.entries,
+          count: event.entries,
+          to: [actorNames.nodeName(nodeId(event.to))],
+        },
       };
     case 'save-submitted':
-      memory.saves.set(`${actor}/${event.op}`, { bytes: event.bytes, entries: event.entries, lastIndex: event.lastIndex });
+      memory.saves.set(`${actor}/${event.op}`, {
+        bytes: event.bytes,
+        entries: event.entries,
+        lastIndex: event.lastIndex,
+      });
       return undefined;
     case 'save-completed':
       return saved(actor, event.op, memory);
@@ -159,7 +208,14 @@ function memberFact(
     case 'log-compacted':
       return { fact: { type: 'log-compacted', index: event.index } };
     case 'recovered':
-      return { fact: { type: 'recovered', entries: event.entries, lastIndex: event.lastIndex, commit: event.commit } };
+      return {
+        fact: {
+          type: 'recovered',
+          entries: event.entries,
+          lastIndex: event.lastIndex,
+          commit: event.commit,
+        },
+      };
     case 'applied':
       return {
         fact: {
@@ -172,7 +228,9 @@ function memberFact(
     case 'request-received':
       return { fact: { type: 'request', client: client(event.client), label } };
     case 'request-proposed':
-      return event.forwarded ? { fact: { type: 'forwarded', to: actorNames.nodeName(nodeId(event.to)), label } } : undefined;
+      return event.forwarded
+        ? { fact: { type: 'forwarded', to: actorNames.nodeName(nodeId(event.to)), label } }
+        : undefined;
     case 'request-answered':
       return {
         fact: {
@@ -194,21 +252,37 @@ function memberFact(
         },
       };
     case 'watch-delivered':
-      return { fact: { type: 'watch-fired', client: client(event.client), revision: event.revision, events: event.events } };
+      return {
+        fact: {
+          type: 'watch-fired',
+          client: client(event.client),
+          revision: event.revision,
+          events: event.events,
+        },
+      };
     case 'watch-cancelled':
-      return { fact: { type: 'watch-cancelled', client: client(event.client), reason: event.reason } };
+      return {
+        fact: { type: 'watch-cancelled', client: client(event.client), reason: event.reason },
+      };
     default:
       return undefined;
   }
 }
 
-const appliedText = (what: string, key: Uint8Array): string => (key.length === 0 ? what : `${what} ${fromUtf8(key)}`);
+const appliedText = (what: string, key: Uint8Array): string =>
+  key.length === 0 ? what : `${what} ${fromUtf8(key)}`;
 
-function saved(actor: number, op: number, memory: EventMemory): { readonly fact: FeedEvent } | undefined {
+function saved(
+  actor: number,
+  op: number,
+  memory: EventMemory,
+): { readonly fact: FeedEvent } | undefined {
   const save = memory.saves.get(`${actor}/${op}`);
   memory.saves.delete(`${actor}/${op}`);
   const lost = memory.lostTicks.get(actor) ?? 0;
   memory.lostTicks.delete(actor);
   if (lost > 0) return { fact: { type: 'ticks-lost', count: lost } };
-  return save === undefined || save.entries === 0 ? undefined : { fact: { type: 'saved', bytes: save.bytes, lastIndex: save.lastIndex } };
+  return save === undefined || save.entries === 0
+    ? undefined
+    : { fact: { type: 'saved', bytes: save.bytes, lastIndex: save.lastIndex } };
 }

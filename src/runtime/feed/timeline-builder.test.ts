@@ -5,7 +5,8 @@ import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 it('says of a leader that was killed, with all others, that it led', async () => {
   const lab = new LiveRunFixture(7);
   const leader = await lab.untilLeader();
-  const leading = (): unknown => lab.run.tape.items.find((item) => item.type === 'term' && item.leader !== undefined);
+  const leading = (): unknown =>
+    lab.run.tape.items.find((item) => item.type === 'term' && item.leader !== undefined);
   expect(leading()).toMatchObject({ leader });
   expect(leading()).not.toHaveProperty('leaderTo');
   await lab.pass(1_000_000);

@@ -15,7 +15,15 @@ export interface TimelineState {
 }
 
 /** After these a member leads no more. */
-const ENDS: ReadonlySet<FeedEvent['type']> = new Set(['stepped-down', 'killed', 'crashed', 'stopped', 'crash-point', 'wiped', 'started']);
+const ENDS: ReadonlySet<FeedEvent['type']> = new Set([
+  'stepped-down',
+  'killed',
+  'crashed',
+  'stopped',
+  'crash-point',
+  'wiped',
+  'started',
+]);
 
 function markOf(fact: FeedEvent, member: string): Pick<Mark, 'kind' | 'label'> | undefined {
   switch (fact.type) {
@@ -68,7 +76,13 @@ export class TimelineBuilder {
       this.#changed = true;
     }
     if (item.term !== undefined && item.term > (this.#bands.at(-1)?.term ?? 0)) {
-      this.#bands.push({ type: 'term', term: item.term, from: item.at, leader: undefined, leaderFrom: undefined });
+      this.#bands.push({
+        type: 'term',
+        term: item.term,
+        from: item.at,
+        leader: undefined,
+        leaderFrom: undefined,
+      });
       if (this.#bands.length > TERMS_MAX) this.#bands.shift();
       this.#changed = true;
     }
@@ -77,7 +91,9 @@ export class TimelineBuilder {
   }
 
   #lead(item: FeedItem): void {
-    this.#bands = this.#bands.map((band) => (band.term === item.term ? { ...band, leader: item.member, leaderFrom: item.at } : band));
+    this.#bands = this.#bands.map((band) =>
+      band.term === item.term ? { ...band, leader: item.member, leaderFrom: item.at } : band,
+    );
     this.#changed = true;
   }
 
@@ -91,7 +107,11 @@ export class TimelineBuilder {
   /** Who leads, with the term. */
   get leaders(): ReadonlyMap<string, number> {
     const leading = this.#bands.filter(({ leaderTo }) => leaderTo === undefined);
-    return new Map(leading.flatMap(({ leader, term }) => (leader === undefined ? [] : [[leader, term] as const])));
+    return new Map(
+      leading.flatMap(({ leader, term }) =>
+        leader === undefined ? [] : [[leader, term] as const],
+      ),
+    );
   }
 
   /** The whole tape. */

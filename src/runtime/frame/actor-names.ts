@@ -22,4 +22,5 @@ export function memberOfEvent(actorNames: ActorNames, id: EventId): string | und
 }
 
 /** Processes of terminals are named `TERMINAL/NUMBER`. */
-export const terminalOf = (process: string): string => process.slice(0, Math.max(0, process.lastIndexOf('/')));
+export const terminalOf = (process: string): string =>
+  process.slice(0, Math.max(0, process.lastIndexOf('/')));

@@ -7,14 +7,22 @@ import { CELLS_MAX, type MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import type { PeerProgress } from '#protocol/frame.ts';
 
-const stateOf = (state: string): PeerProgress['state'] => (state === 'replicate' || state === 'snapshot' ? state : 'probe');
+const stateOf = (state: string): PeerProgress['state'] =>
+  state === 'replicate' || state === 'snapshot' ? state : 'probe';
 
 /** Undefined if the member does not run. */
-export async function askDetail(run: ReadableRun, actor: number, actorNames: ActorNames): Promise<MemberDetail | undefined> {
+export async function askDetail(
+  run: ReadableRun,
+  actor: number,
+  actorNames: ActorNames,
+): Promise<MemberDetail | undefined> {
   const status = run.sim.core.slots[actor - 1]?.status;
   if (status === undefined) return undefined;
   const from = Math.max(status.firstIndex, status.lastIndex - CELLS_MAX + 1);
-  const [log, raft] = await Promise.all([run.ask(actor, { type: 'log', from, to: status.lastIndex }), run.ask(actor, { type: 'raft' })]);
+  const [log, raft] = await Promise.all([
+    run.ask(actor, { type: 'log', from, to: status.lastIndex }),
+    run.ask(actor, { type: 'raft' }),
+  ]);
   if (log === undefined || raft === undefined) return undefined;
   // The answers' types are the member's own (inspection.ts); both ends are the same build.
   return detailOf(log as unknown as LogAnswer, raft as unknown as RaftAnswer, actorNames);

@@ -17,7 +17,15 @@ import { isPlain, type Link } from '#sim/state/links.ts';
 import { actorName } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SafetyView } from '#protocol/safety.ts';
-import type { ClientView, Frame, Headline, LinkView, MemberView, PlaybackSpeed, RunView } from '#protocol/frame.ts';
+import type {
+  ClientView,
+  Frame,
+  Headline,
+  LinkView,
+  MemberView,
+  PlaybackSpeed,
+  RunView,
+} from '#protocol/frame.ts';
 
 /** How the run is shown, as the conductor knows it. */
 export interface FrameTime {
@@ -41,7 +49,11 @@ export function actorNamesOf(sim: () => Simulator): ActorNames {
   const core = (): Simulator['core'] => sim().core;
   return {
     actorName: (actor) =>
-      actor === 0 ? 'world' : core().slots.length >= actor || core().clients.has(actor) ? actorName(core(), actor) : String(actor),
+      actor === 0
+        ? 'world'
+        : core().slots.length >= actor || core().clients.has(actor)
+          ? actorName(core(), actor)
+          : String(actor),
     nodeName: (id) => core().slotById.get(id)?.name ?? idToHex(id),
     get members() {
       return core().slots.length;
@@ -62,7 +74,9 @@ export function buildFrame(
 ): Frame {
   const { core } = sim;
   const actorNames = actorNamesOf(() => sim);
-  const members = core.slots.map((slot) => memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor)));
+  const members = core.slots.map((slot) =>
+    memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor)),
+  );
   return {
     run: runView(sim, facts),
     ...time,
@@ -95,7 +109,9 @@ function runView({ options, seed, core }: Simulator, facts: RunFacts): RunView {
 function clientView(client: ClientActor): ClientView {
   const clock = clockView(client.clock);
   // A load that was told to stop stays for its measurements, and asks nothing more.
-  const process = [...client.processes.values()].findLast((each) => each.argv[0] !== LOAD_PROGRAM || loadStateOf(each).sending);
+  const process = [...client.processes.values()].findLast(
+    (each) => each.argv[0] !== LOAD_PROGRAM || loadStateOf(each).sending,
+  );
   const calls = [...client.calls.values()].filter((call) => call.process === process?.name);
   return {
     name: client.name,
@@ -141,11 +157,24 @@ function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
     .filter((s) => s.status !== undefined && hasFollowing(s.status, slots))
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
   if (working?.status !== undefined) {
-    const stale = leaders.filter((s) => s !== working && s.cluster?.id === working.cluster?.id).map((s) => s.name);
-    return { type: 'leader', leader: working.name, term: working.status.term, commit: working.status.commit, stale };
+    const stale = leaders
+      .filter((s) => s !== working && s.cluster?.id === working.cluster?.id)
+      .map((s) => s.name);
+    return {
+      type: 'leader',
+      leader: working.name,
+      term: working.status.term,
+      commit: working.status.commit,
+      stale,
+    };
   }
-  const electing = members.filter((m) => m.life === 'up' && (m.role === 'candidate' || m.role === 'pre-candidate')).map((m) => m.name);
-  const isFresh = members.every((m) => m.term <= BOOTSTRAP_TERM && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up');
+  const electing = members
+    .filter((m) => m.life === 'up' && (m.role === 'candidate' || m.role === 'pre-candidate'))
+    .map((m) => m.name);
+  const isFresh = members.every(
+    (m) =>
+      m.term <= BOOTSTRAP_TERM && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up',
+  );
   const quorumPossible = isQuorumPossible(sim);
   const rescue = quorumPossible ? [] : rescueOf(sim);
   const remedy = quorumPossible || rescue.length > 0 ? undefined : remedyOf(sim);

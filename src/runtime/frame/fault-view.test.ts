@@ -18,7 +18,11 @@ describe('what the page knows of faults', () => {
   it('is in the frame, member by member, and nothing where nothing is', () => {
     const { slots, options } = RUN.sim.core;
     const views = slots.map((slot) => memberFaults(slot, options));
-    expect(views[0]).toMatchObject({ armed: { point: 'defragBeforeCopy', powerLoss: true }, full: false, clock: undefined });
+    expect(views[0]).toMatchObject({
+      armed: { point: 'defragBeforeCopy', powerLoss: true },
+      full: false,
+      clock: undefined,
+    });
     expect(views[1]).toMatchObject({
       walLatency: { minMicros: 2000, maxMicros: 80_000, spiky: true },
       full: true,
@@ -26,7 +30,10 @@ describe('what the page knows of faults', () => {
       tear: 4,
       corrupt: true,
     });
-    expect(views[2]).toMatchObject({ clock: { rate: 1.5, offsetMicros: 1_000_000 }, walLatency: undefined });
+    expect(views[2]).toMatchObject({
+      clock: { rate: 1.5, offsetMicros: 1_000_000 },
+      walLatency: undefined,
+    });
     const sound = playLines('play new --nodes 1', 'play run 1s').sim.core;
     expect(sound.slots.map((slot) => memberFaults(slot, sound.options))).toEqual([undefined]);
   });
@@ -36,7 +43,11 @@ describe('what the page knows of faults', () => {
     for (const block of RUN.blocks) feed.add(block);
     const told = feed
       .take()
-      .flatMap((item) => (['disk-changed', 'clock-changed', 'crash-armed'].includes(item.fact.type) ? [englishFact(item)] : []));
+      .flatMap((item) =>
+        ['disk-changed', 'clock-changed', 'crash-armed'].includes(item.fact.type)
+          ? [englishFact(item)]
+          : [],
+      );
     expect(told.map(({ actor, text }) => `${actor} ${text}`)).toEqual([
       'etcd-2’s disk needs 2 ms–80 ms, sometimes far longer, to flush its log; is full; will keep 4 bytes of an unflushed write when the power goes; has a flipped bit: the checksum will show it at the next start',
       'etcd-3’s clock runs at 1.5× speed; jumps ahead by 1 s',

@@ -6,7 +6,11 @@ import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { ClockView, LatencyView, LinkSettingsView, MemberFaults } from '#protocol/frame.ts';
 
-const latencyView = ({ minMicros, maxMicros, spiky }: LatencyRange): LatencyView => ({ minMicros, maxMicros, spiky: spiky === true });
+const latencyView = ({ minMicros, maxMicros, spiky }: LatencyRange): LatencyView => ({
+  minMicros,
+  maxMicros,
+  spiky: spiky === true,
+});
 
 /** Undefined for a clock that runs as the world's does. */
 export const clockView = ({ rate, offset }: MemberClock): ClockView | undefined =>
@@ -29,10 +33,18 @@ export function memberFaults(
     armed,
     clock: clockView(clock),
   };
-  return Object.values(faults).some((fault) => fault !== undefined && fault !== false) ? faults : undefined;
+  return Object.values(faults).some((fault) => fault !== undefined && fault !== false)
+    ? faults
+    : undefined;
 }
 
-export const linkSettings = ({ latency, loss, duplicate, reorder, bandwidth }: Link): LinkSettingsView => ({
+export const linkSettings = ({
+  latency,
+  loss,
+  duplicate,
+  reorder,
+  bandwidth,
+}: Link): LinkSettingsView => ({
   latency: latency === undefined ? undefined : latencyView(latency),
   loss,
   duplicate,

@@ -44,7 +44,11 @@ export class FlightView {
   look(
     entries: readonly ScheduledEvent[],
     methodOf: (client: number, call: number) => string | undefined,
-  ): { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[]; readonly followed: readonly Followed[] } {
+  ): {
+    readonly messages: readonly MessageView[];
+    readonly crowd: readonly CrowdView[];
+    readonly followed: readonly Followed[];
+  } {
     const known = new Map<number, Known>();
     const messages: MessageView[] = [];
     const followed: Followed[] = [];
@@ -55,7 +59,11 @@ export class FlightView {
       const one = this.#known.get(key) ?? this.#describe(item, flight, methodOf);
       known.set(key, one);
       if (one.view === undefined) continue;
-      messages.push(one.view.arrivesAt === flight.arrivesAt ? one.view : { ...one.view, arrivesAt: flight.arrivesAt });
+      messages.push(
+        one.view.arrivesAt === flight.arrivesAt
+          ? one.view
+          : { ...one.view, arrivesAt: flight.arrivesAt },
+      );
       if (one.followed) followed.push({ id: key, endsAt: at });
     }
     this.#known = known;
@@ -68,7 +76,11 @@ export class FlightView {
     return { messages, crowd, followed };
   }
 
-  #describe(item: SimEvent, flight: InFlightMessage, methodOf: (client: number, call: number) => string | undefined): Known {
+  #describe(
+    item: SimEvent,
+    flight: InFlightMessage,
+    methodOf: (client: number, call: number) => string | undefined,
+  ): Known {
     const base = {
       id: flight.sent,
       from: this.#actorNames.actorName(flight.from),
@@ -84,12 +96,23 @@ export class FlightView {
     const kind = segmentKind(item, methodOf);
     if (kind === undefined) return { view: undefined, followed: false };
     const method = item.type === 'call' && item.item.type === 'call' ? item.item.method : undefined;
-    return { view: { ...base, kind, fields: method === undefined ? [] : [['method', method]] }, followed: true };
+    return {
+      view: { ...base, kind, fields: method === undefined ? [] : [['method', method]] },
+      followed: true,
+    };
   }
 
-  #describePeer(bytes: Uint8Array, flight: InFlightMessage, base: Omit<MessageView, 'kind'>): Known {
+  #describePeer(
+    bytes: Uint8Array,
+    flight: InFlightMessage,
+    base: Omit<MessageView, 'kind'>,
+  ): Known {
     // What travels between members and is not the core's (requests about leases) is drawn as something handed on.
-    if (!RAFT_TYPES.has(flight.kind)) return { view: { ...base, kind: 'forward', fields: [['type', flight.kind]] }, followed: true };
+    if (!RAFT_TYPES.has(flight.kind))
+      return {
+        view: { ...base, kind: 'forward', fields: [['type', flight.kind]] },
+        followed: true,
+      };
     const message = decodeMessage(openEnvelope(bytes).message);
     const kind = messageKind(message);
     if (kind === undefined) return { view: undefined, followed: false };
@@ -101,7 +124,8 @@ export class FlightView {
       entries,
       fields: messageFields(message, (id: NodeId) => this.#actorNames.nodeName(id)),
     };
-    if (message.type !== 'MsgAppResp' || message.reject) return { view, followed: isFollowed(kind, entries) };
+    if (message.type !== 'MsgAppResp' || message.reject)
+      return { view, followed: isFollowed(kind, entries) };
     const key = `${flight.from}/${flight.to}`;
     const news = message.index > (this.#acked.get(key) ?? 0);
     if (news) this.#acked.set(key, message.index);
@@ -119,7 +143,12 @@ function crowdOf(messages: readonly MessageView[]): readonly CrowdView[] {
 }
 
 function flightOf(item: SimEvent): InFlightMessage | undefined {
-  return item.type === 'peer' || item.type === 'call' || item.type === 'reply' || item.type === 'swallowed' ? item.flight : undefined;
+  return item.type === 'peer' ||
+    item.type === 'call' ||
+    item.type === 'reply' ||
+    item.type === 'swallowed'
+    ? item.flight
+    : undefined;
 }
 
 /** Heartbeats and empty appends are seen, but time does not wait for them. */
@@ -127,9 +156,16 @@ const isFollowed = (kind: MessageView['kind'], entries: number): boolean =>
   kind !== 'heartbeat' && kind !== 'heartbeat-ack' && (kind !== 'append' || entries > 0);
 
 /** Of a call, the pieces that a reader would follow: the question and the answer, not the ends of streams. */
-function segmentKind(item: SimEvent, methodOf: (client: number, call: number) => string | undefined): MessageView['kind'] | undefined {
+function segmentKind(
+  item: SimEvent,
+  methodOf: (client: number, call: number) => string | undefined,
+): MessageView['kind'] | undefined {
   if (item.type === 'call')
-    return item.item.type === 'call' || item.item.type === 'call-message' || item.item.type === 'http' ? 'call' : undefined;
+    return item.item.type === 'call' ||
+      item.item.type === 'call-message' ||
+      item.item.type === 'http'
+      ? 'call'
+      : undefined;
   if (item.type === 'reply') {
     if (item.reply.type === 'end' && item.reply.code === 0) return undefined;
     const { client, call } = item.reply.id;

@@ -36,7 +36,8 @@ export class Labels {
   }
 }
 
-const shorten = (text: string): string => (text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`);
+const shorten = (text: string): string =>
+  text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`;
 
 /** `put foo bar` of `etcdctl --endpoints=… put foo bar`: the words that are no flags. */
 export function activityOf(argv: readonly string[]): string {
@@ -44,7 +45,8 @@ export function activityOf(argv: readonly string[]): string {
   let skip = false;
   for (const word of argv.slice(1)) {
     if (skip) skip = false;
-    else if (word === '--endpoints' || word === '--command-timeout' || word === '--dial-timeout') skip = true;
+    else if (word === '--endpoints' || word === '--command-timeout' || word === '--dial-timeout')
+      skip = true;
     else if (!word.startsWith('-') || words.length > 0) words.push(word);
   }
   return shorten(externalActivity(argv) ?? words.join(' '));

@@ -17,19 +17,30 @@ import type { LogView, MemberView } from '#protocol/frame.ts';
  */
 function isFollowing(status: MemberStatus, leader: MemberStatus): boolean {
   if (status.term !== leader.term) return false;
-  return status.lead === leader.id || (status.lead === NO_NODE && status.role === 'follower' && status.vote === leader.id);
+  return (
+    status.lead === leader.id ||
+    (status.lead === NO_NODE && status.role === 'follower' && status.vote === leader.id)
+  );
 }
 
 /** Whether a majority of a leader's voters follow it in its term; `slots` are all of the run. */
 export function hasFollowing(leader: MemberStatus, slots: readonly SimMember[]): boolean {
   const following = slots.filter(
-    (s) => s.life === 'up' && s.status !== undefined && leader.voters.includes(s.status.id) && isFollowing(s.status, leader),
+    (s) =>
+      s.life === 'up' &&
+      s.status !== undefined &&
+      leader.voters.includes(s.status.id) &&
+      isFollowing(s.status, leader),
   );
   return following.length * 2 > leader.voters.length;
 }
 
 /** When the election timer was reset and when it fires, in world time; undefined for who has none running. */
-function timerOf(slot: SimMember, status: MemberStatus, heartbeatMicros: number): MemberView['timer'] {
+function timerOf(
+  slot: SimMember,
+  status: MemberStatus,
+  heartbeatMicros: number,
+): MemberView['timer'] {
   if (status.role === 'leader' || slot.life !== 'up') return undefined;
   const at = (clock: number): number => worldTime(slot, clock);
   const left = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
@@ -83,7 +94,8 @@ export function memberView(
   detail: MemberDetail = EMPTY_DETAIL,
 ): MemberView {
   const { status, config } = slot;
-  const name = (id: NodeId | undefined): string | undefined => (id === undefined || id === 0n ? undefined : actorNames.nodeName(id));
+  const name = (id: NodeId | undefined): string | undefined =>
+    id === undefined || id === 0n ? undefined : actorNames.nodeName(id);
   const shown = status ?? NO_STATUS;
   const inForce = memberFaults(slot, usual);
   return {
@@ -97,7 +109,11 @@ export function memberView(
     incarnation: slot.incarnation,
     role: shown.role,
     learner: shown.learner,
-    leadsWithoutQuorum: status !== undefined && slot.life === 'up' && status.role === 'leader' && !hasFollowing(status, slots),
+    leadsWithoutQuorum:
+      status !== undefined &&
+      slot.life === 'up' &&
+      status.role === 'leader' &&
+      !hasFollowing(status, slots),
     term: shown.term,
     vote: name(status?.vote),
     lead: name(status?.lead),
@@ -115,6 +131,9 @@ export function memberView(
     ...(inForce === undefined ? {} : { inForce }),
     ...(slot.ended === undefined ? {} : { ended: slot.ended }),
     ...(slot.life === 'up' || slot.life === 'frozen' || canComeBack(slot) ? {} : { isLost: true }),
-    log: status === undefined ? { compactedTo: 0, bootstrapTo: 0, cells: [] } : logView(status, detail),
+    log:
+      status === undefined
+        ? { compactedTo: 0, bootstrapTo: 0, cells: [] }
+        : logView(status, detail),
   };
 }

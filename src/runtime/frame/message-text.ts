@@ -8,7 +8,9 @@ type Kind = MessageView['kind'];
 type Field = readonly [string, string];
 
 /** The kind of each type of message; for answers that of a refusal too; undefined for those that never travel. */
-const KINDS: Readonly<Record<Message['type'], Kind | readonly [accepted: Kind, refused: Kind] | undefined>> = {
+const KINDS: Readonly<
+  Record<Message['type'], Kind | readonly [accepted: Kind, refused: Kind] | undefined>
+> = {
   MsgApp: 'append',
   MsgAppResp: ['append-ack', 'append-nack'],
   MsgHeartbeat: 'heartbeat',
@@ -40,17 +42,25 @@ const chosen = (kind: (typeof KINDS)[Message['type']], reject: boolean): Kind | 
   typeof kind === 'object' ? kind[reject ? 1 : 0] : kind;
 
 /** Undefined for messages that never travel. */
-export const messageKind = (m: Message): Kind | undefined => chosen(KINDS[m.type], 'reject' in m && m.reject);
+export const messageKind = (m: Message): Kind | undefined =>
+  chosen(KINDS[m.type], 'reject' in m && m.reject);
 
 /**
  * The same for a message of which the trace tells; what is not the core's own (requests about leases) is something
  * handed on.
  */
-export const sentKind = ({ message, reject }: { readonly message: string; readonly reject: boolean }): Kind | undefined =>
+export const sentKind = ({
+  message,
+  reject,
+}: {
+  readonly message: string;
+  readonly reject: boolean;
+}): Kind | undefined =>
   KIND_BY_NAME.has(message) ? chosen(KIND_BY_NAME.get(message), reject) : 'forward';
 
 /** Entries that a message carries. */
-export const messageEntries = (m: Message): number => (m.type === 'MsgApp' || m.type === 'MsgProp' ? m.entries.length : 0);
+export const messageEntries = (m: Message): number =>
+  m.type === 'MsgApp' || m.type === 'MsgProp' ? m.entries.length : 0;
 
 /** All fields by their Raft names, those of the envelope first. */
 export function messageFields(m: Message, nameOf: (id: NodeId) => string): readonly Field[] {
@@ -70,7 +80,12 @@ function ownFields(m: Message): readonly Field[] {
       return [
         ['logTerm', String(m.logTerm)],
         ['index', String(m.index)],
-        ['entries', last === undefined ? '0' : `${m.entries.length} (${m.entries[0]?.index ?? last}..${last})`],
+        [
+          'entries',
+          last === undefined
+            ? '0'
+            : `${m.entries.length} (${m.entries[0]?.index ?? last}..${last})`,
+        ],
         ['commit', String(m.commit)],
       ];
     }
@@ -93,7 +108,10 @@ function ownFields(m: Message): readonly Field[] {
     case 'MsgPreVoteResp':
       return [['reject', String(m.reject)]];
     case 'MsgHeartbeat':
-      return [['commit', String(m.commit)], ...(m.context.length > 0 ? [['context', `read ${m.context.length} bytes`] as const] : [])];
+      return [
+        ['commit', String(m.commit)],
+        ...(m.context.length > 0 ? [['context', `read ${m.context.length} bytes`] as const] : []),
+      ];
     case 'MsgProp':
       return [['entries', String(m.entries.length)]];
     case 'MsgReadIndexResp':

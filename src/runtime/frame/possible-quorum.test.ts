@@ -43,14 +43,26 @@ const noQuorum = (more: object): unknown => ({
 const HEAL = { remedy: { type: 'heal' } };
 
 it('counts nobody behind a link that is cut, be it one way', async () => {
-  expect(await headlineAfter('play kill etcd-1 etcd-2', 'play link etcd-1 \\> etcd-3 --cut')).toEqual(noQuorum({ rescue: ['etcd-2'] }));
-  expect(await headlineAfter('play kill etcd-1', 'play wipe etcd-1', 'play link etcd-2 \\> etcd-3 --cut')).toEqual(noQuorum(HEAL));
+  expect(
+    await headlineAfter('play kill etcd-1 etcd-2', 'play link etcd-1 \\> etcd-3 --cut'),
+  ).toEqual(noQuorum({ rescue: ['etcd-2'] }));
+  expect(
+    await headlineAfter(
+      'play kill etcd-1',
+      'play wipe etcd-1',
+      'play link etcd-2 \\> etcd-3 --cut',
+    ),
+  ).toEqual(noQuorum(HEAL));
 });
 
 it('advises to thaw only who would be heard, and to heal only where a cut is in the way', async () => {
   const thaw = { remedy: { type: 'thaw', member: 'etcd-2' } };
-  expect(await headlineAfter('play freeze etcd-1 etcd-2', 'play isolate etcd-1')).toEqual(noQuorum(thaw));
-  expect(await headlineAfter('play freeze etcd-1 etcd-2', 'play partition etcd-1 / etcd-2 / etcd-3')).toEqual(noQuorum(HEAL));
+  expect(await headlineAfter('play freeze etcd-1 etcd-2', 'play isolate etcd-1')).toEqual(
+    noQuorum(thaw),
+  );
+  expect(
+    await headlineAfter('play freeze etcd-1 etcd-2', 'play partition etcd-1 / etcd-2 / etcd-3'),
+  ).toEqual(noQuorum(HEAL));
 });
 
 it('advises nothing where too many disks are gone', async () => {

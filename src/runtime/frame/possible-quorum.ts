@@ -9,18 +9,30 @@ import type { Remedy } from '#protocol/frame.ts';
  * ran.
  * @param isHealed as if nothing were cut
  */
-function canMeet({ core: { links, slots } }: Simulator, running: readonly SimMember[], isHealed = false): boolean {
+function canMeet(
+  { core: { links, slots } }: Simulator,
+  running: readonly SimMember[],
+  isHealed = false,
+): boolean {
   return running.some(({ actor, status }) => {
-    const near = running.filter((other) => isHealed || !(links.isCut(actor, other.actor) || links.isCut(other.actor, actor)));
+    const near = running.filter(
+      (other) => isHealed || !(links.isCut(actor, other.actor) || links.isCut(other.actor, actor)),
+    );
     // Who has just begun knows of no voters yet: all members count.
     if (status === undefined || status.voters.length === 0) return near.length * 2 > slots.length;
     const { id, voters } = status;
-    return voters.includes(id) && voters.filter((voter) => near.some((other) => other.status?.id === voter)).length * 2 > voters.length;
+    return (
+      voters.includes(id) &&
+      voters.filter((voter) => near.some((other) => other.status?.id === voter)).length * 2 >
+        voters.length
+    );
   });
 }
 
-const living = (sim: Simulator): readonly SimMember[] => sim.core.slots.filter(({ life }) => life === 'up');
-const isStartable = (slot: SimMember): boolean => (slot.life === 'dead' || slot.life === 'crashed') && canComeBack(slot);
+const living = (sim: Simulator): readonly SimMember[] =>
+  sim.core.slots.filter(({ life }) => life === 'up');
+const isStartable = (slot: SimMember): boolean =>
+  (slot.life === 'dead' || slot.life === 'crashed') && canComeBack(slot);
 
 /** Whether the members that run could elect a leader. */
 export const isQuorumPossible = (sim: Simulator): boolean => canMeet(sim, living(sim));
@@ -29,7 +41,9 @@ export const isQuorumPossible = (sim: Simulator): boolean => canMeet(sim, living
 function fewestOf(sim: Simulator, able: readonly SimMember[]): readonly SimMember[] {
   let groups: readonly (readonly SimMember[])[] = [[]];
   for (let size = 1; size <= able.length; size++) {
-    groups = groups.flatMap((group) => able.slice(able.indexOf(group.at(-1) as SimMember) + 1).map((slot) => [...group, slot])); // -1 for none
+    groups = groups.flatMap((group) =>
+      able.slice(able.indexOf(group.at(-1) as SimMember) + 1).map((slot) => [...group, slot]),
+    ); // -1 for none
     const found = groups.find((group) => canMeet(sim, [...living(sim), ...group]));
     if (found !== undefined) return found;
   }
@@ -37,7 +51,8 @@ function fewestOf(sim: Simulator, able: readonly SimMember[]): readonly SimMembe
 }
 
 /** The fewest members that need only be started again for a majority to meet; empty if that does not help. */
-export const rescueOf = (sim: Simulator): readonly string[] => fewestOf(sim, sim.core.slots.filter(isStartable)).map(({ name }) => name);
+export const rescueOf = (sim: Simulator): readonly string[] =>
+  fewestOf(sim, sim.core.slots.filter(isStartable)).map(({ name }) => name);
 
 /** What brings a majority nearer where none can meet and starting members is not enough; undefined if nothing does. */
 export function remedyOf(sim: Simulator): Remedy | undefined {

@@ -8,10 +8,14 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { supplyFor } from '#sim/scenario/driver.ts';
 
 /** Plays it to its end. */
-export function playLessonSync(lesson: Lesson, setup: Omit<LessonSetup, 'programs'> = {}): PlayedLesson {
+export function playLessonSync(
+  lesson: Lesson,
+  setup: Omit<LessonSetup, 'programs'> = {},
+): PlayedLesson {
   const host = createEtcdHost();
   const steps = playLesson(lesson, { programs: PROGRAMS, ...setup });
-  for (let next = steps.next(); ; next = steps.next(supplyFor(next.value, host))) if (next.done === true) return next.value;
+  for (let next = steps.next(); ; next = steps.next(supplyFor(next.value, host)))
+    if (next.done === true) return next.value;
 }
 
 /** Names of the true answers of a question. */
@@ -23,8 +27,12 @@ export function checkRules(lesson: Lesson, played: PlayedLesson): readonly Lesso
   return lesson.beats.flatMap((beat, i) => {
     if (beat.type !== 'predict' || beat.rule === undefined) return [];
     const broken = playLessonSync(lesson, { broken: [beat.rule] }).beats[i];
-    if (broken !== undefined && rightOf(broken).join() !== rightOf(played.beats[i]).join()) return [];
-    const found = broken === undefined ? 'the lesson does not come to this question' : 'the same answer is true';
+    if (broken !== undefined && rightOf(broken).join() !== rightOf(played.beats[i]).join())
+      return [];
+    const found =
+      broken === undefined
+        ? 'the lesson does not come to this question'
+        : 'the same answer is true';
     return [{ type: 'error', line: beat.line, message: `with ${beat.rule} broken ${found}` }];
   });
 }

@@ -41,7 +41,12 @@ function outcomeOf({ spec }: ReturnType<typeof runOf>, text: string): TargetOutc
   throw new Error(`${text}: ${parsed.message}`);
 }
 
-function expectStepAt(run: ReturnType<typeof runOf>, outcome: TargetOutcome, fault: string | undefined, most: number): void {
+function expectStepAt(
+  run: ReturnType<typeof runOf>,
+  outcome: TargetOutcome,
+  fault: string | undefined,
+  most: number,
+): void {
   const answer = decideAll({ run, outcome, seed: 1, most });
   const step = answer.type === 'decided' ? answer.steps[0] : undefined;
   const instants = courseOf(run, outcome)?.instants ?? [];
@@ -50,7 +55,12 @@ function expectStepAt(run: ReturnType<typeof runOf>, outcome: TargetOutcome, fau
 }
 
 function runOf(id: string) {
-  const read = readLesson(readFileSync(new URL(`../../../content/known-issues/${defectFile(id)}`, import.meta.url), 'utf8'));
+  const read = readLesson(
+    readFileSync(
+      new URL(`../../../content/known-issues/${defectFile(id)}`, import.meta.url),
+      'utf8',
+    ),
+  );
   if (read.type === 'error') throw new Error(read.message);
   const last = playLessonSync(read.lesson).beats.at(-1);
   if (last === undefined) throw new Error(`nothing of ${id} is played`);

@@ -20,14 +20,18 @@ const UNHEARD: Readonly<Record<string, RegExp>> = { 'issue-18089': /DELETE/ };
 
 describe('the defects', () => {
   it('lists what lies in its folder', () => {
-    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) => file.replace('\\', '/'));
+    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) =>
+      file.replace('\\', '/'),
+    );
     expect(files.toSorted()).toEqual(['mended', ...DEFECT_IDS.map(defectFile)].toSorted());
   });
 
   it.each(DEFECT_IDS)('%s', (id) => {
     const text = readFileSync(new URL(defectFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
-    expect(text, 'whether it is mended').toMatch(/^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im);
+    expect(text, 'whether it is mended').toMatch(
+      /^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im,
+    );
     const read = readLesson(text);
     if (read.type === 'error') throw new Error(`${id}:${read.line}: ${read.message}`);
     const { lesson } = read;
@@ -36,7 +40,9 @@ describe('the defects', () => {
     expect(lesson.beats.map(({ type }) => type)).toEqual(['see', 'understand']);
     expect(lesson.languages).toEqual(['en', 'zh-CN']);
     expect(adviceOn(lesson, played)).toEqual([]);
-    expect(lesson.source?.['en']).toBe(`https://github.com/etcd-io/etcd/issues/${id.replace('issue-', '')}`);
+    expect(lesson.source?.['en']).toBe(
+      `https://github.com/etcd-io/etcd/issues/${id.replace('issue-', '')}`,
+    );
     const heard = played.beats.flatMap((beat) => beat.heard.map(({ answer }) => answer)).join('\n');
     expect(heard).toMatch(HEARD[id] ?? /^/);
     if (UNHEARD[id] !== undefined) expect(heard).not.toMatch(UNHEARD[id]);

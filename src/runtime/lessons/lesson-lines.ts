@@ -69,18 +69,30 @@ const linesOf = (text: string): readonly string[] => text.replace(/^\uFEFF/, '')
 
 /** Whether a text is meant as a lesson: its first line that is neither empty nor a comment says so. */
 export function isLesson(text: string): boolean {
-  const first = linesOf(text.slice(0, CHARACTERS_MAX)).find((line) => line.trim() !== '' && !line.trim().startsWith('#'));
+  const first = linesOf(text.slice(0, CHARACTERS_MAX)).find(
+    (line) => line.trim() !== '' && !line.trim().startsWith('#'),
+  );
   return first !== undefined && /^\s*lesson:/.test(first);
 }
 
 const wordOf = (text: string): LessonWord | undefined => WORDS.find((word) => word === text);
-const problem = (line: number, message: string): LessonProblem => ({ type: 'error', line, message });
+const problem = (line: number, message: string): LessonProblem => ({
+  type: 'error',
+  line,
+  message,
+});
 
 /** Takes a lesson apart. */
 export function readLines(text: string): LessonLines | LessonProblem {
-  if (text.length > CHARACTERS_MAX) return problem(1, `a lesson has at most ${CHARACTERS_MAX} characters`);
+  if (text.length > CHARACTERS_MAX)
+    return problem(1, `a lesson has at most ${CHARACTERS_MAX} characters`);
   const lines = linesOf(text);
-  const said: { readonly word: LessonWord; readonly line: number; readonly value: string; readonly others: Map<string, string> }[] = [];
+  const said: {
+    readonly word: LessonWord;
+    readonly line: number;
+    readonly value: string;
+    readonly others: Map<string, string>;
+  }[] = [];
   const script = [...lines];
   const separators: number[] = [];
   for (let at = 0; at < lines.length; at++) {
@@ -101,15 +113,29 @@ export function readLines(text: string): LessonLines | LessonProblem {
     if (value.trim() === '') return problem(at + 1, `something must follow ${name}:`);
     const word = wordOf(name);
     const last = said.at(-1);
-    if (word !== undefined) said.push({ word, line: at + 1, value: value.trim(), others: new Map() });
-    else if (last !== undefined && LANGUAGE.test(name) && (said.length === 1 || said[0]?.others.has(name) === true))
+    if (word !== undefined)
+      said.push({ word, line: at + 1, value: value.trim(), others: new Map() });
+    else if (
+      last !== undefined &&
+      LANGUAGE.test(name) &&
+      (said.length === 1 || said[0]?.others.has(name) === true)
+    )
       last.others.set(name, value.trim());
-    else return problem(at + 1, `${name}: is no word of a lesson, nor a language of its title. The words are ${WORDS.join(', ')}`);
+    else
+      return problem(
+        at + 1,
+        `${name}: is no word of a lesson, nor a language of its title. The words are ${WORDS.join(', ')}`,
+      );
   }
   const own = said.find(({ word }) => word === 'language')?.value ?? FIRST_LANGUAGE;
   return {
     type: 'ok',
-    said: said.map(({ word, line, value, others }) => ({ word, line, value, text: { [own]: value, ...Object.fromEntries(others) } })),
+    said: said.map(({ word, line, value, others }) => ({
+      word,
+      line,
+      value,
+      text: { [own]: value, ...Object.fromEntries(others) },
+    })),
     script: script.join('\n'),
     separators,
     languages: [own, ...(said[0]?.others.keys() ?? [])],

@@ -7,7 +7,12 @@ import type { QuestionStep, LessonStep, Lesson, LessonProblem } from '#runtime/l
 import type { Done, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { Grader, type Choice } from '#runtime/lessons/verdict.ts';
 import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
-import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/driver-requests.ts';
+import {
+  playBefore,
+  playNext,
+  type Steps,
+  type DriverResponse,
+} from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** What is looked at while a beat is played. */
@@ -27,7 +32,11 @@ export interface CourseSetting {
   readonly heard: ResponseRecorder;
 }
 
-const problem = (line: number, message: string): LessonProblem => ({ type: 'error', line, message });
+const problem = (line: number, message: string): LessonProblem => ({
+  type: 'error',
+  line,
+  message,
+});
 const NO_CLUSTER = 'a lesson begins with its cluster: play new must stand before its first beat';
 
 /** Mutable; owned by who plays the lesson. */
@@ -65,7 +74,12 @@ export class LessonRecorder {
   /** Another cluster begins. */
   begun(sim: Simulator): void {
     if (this.#watched !== undefined || this.#unseen !== 1)
-      this.fail(problem(this.#line, 'another cluster begins unseen, between two beats: put a line --- right before play new'));
+      this.fail(
+        problem(
+          this.#line,
+          'another cluster begins unseen, between two beats: put a line --- right before play new',
+        ),
+      );
     this.#violations.begun(sim);
     this.#cluster++;
     this.#moments = new Map();
@@ -86,11 +100,13 @@ export class LessonRecorder {
         yield* this.#close(sim);
         yield* this.#open(beat, sim);
         const done = this.#setting.done.find((each) => each.beat === index);
-        if (done !== undefined && this.#problem === undefined) return yield* this.#redo(done, index, sim);
+        if (done !== undefined && this.#problem === undefined)
+          return yield* this.#redo(done, index, sim);
       }
     }
     this.#setting.heard.line(this.#lines[line - 1] ?? '');
-    if (this.#watched === undefined && !/^\s*(#|$)/.test(this.#lines[line - 1] ?? '')) this.#unseen++;
+    if (this.#watched === undefined && !/^\s*(#|$)/.test(this.#lines[line - 1] ?? ''))
+      this.#unseen++;
     return { type: 'line' };
   }
 
@@ -108,7 +124,10 @@ export class LessonRecorder {
       if (at > sim.now) sim.advanceTo(simTime(at));
     }
     const next = this.#lesson.beats[index + 1]?.line ?? this.#lines.length + 1;
-    return { type: 'line', next: this.#lesson.separators.find((line) => line > this.#line && line < next) ?? next };
+    return {
+      type: 'line',
+      next: this.#lesson.separators.find((line) => line > this.#line && line < next) ?? next,
+    };
   }
 
   /** Looks on while steps of its own are played. */
@@ -131,7 +150,8 @@ export class LessonRecorder {
     if (beat.type === 'do') {
       const watch = watchOf(beat.goal.text, sim, this.#violations.names);
       if (typeof watch === 'string') return this.fail(problem(beat.goal.line, watch));
-      if (yield* watch.holds(sim)) return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
+      if (yield* watch.holds(sim))
+        return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
       goal = watch;
     }
     this.#setting.heard.take();
@@ -144,7 +164,8 @@ export class LessonRecorder {
     this.#violations.played(sim, actors);
     for (const { moment } of this.#lesson.beats) {
       if (moment === undefined) continue;
-      const known = this.#moments.get(moment.line) ?? watchOf(moment.text, sim, this.#violations.names);
+      const known =
+        this.#moments.get(moment.line) ?? watchOf(moment.text, sim, this.#violations.names);
       if (typeof known === 'string') continue; // another cluster of the lesson has the member that it names
       this.#moments.set(moment.line, known);
       yield* known.played(sim, actors);
@@ -175,14 +196,18 @@ export class LessonRecorder {
     if (this.#setting.done.some((each) => each.beat === this.#beats.length - 1)) return;
     if (goal?.hasHeld === false && beat.type === 'do')
       this.fail(problem(beat.goal.line, 'this goal is not reached by the commands of its beat'));
-    if (beat.moment !== undefined && moment === undefined) this.fail(problem(beat.moment.line, 'this moment never comes'));
+    if (beat.moment !== undefined && moment === undefined)
+      this.fail(problem(beat.moment.line, 'this moment never comes'));
   }
 
   /** One answer must be true. */
   #hold(beat: QuestionStep, choices: readonly Choice[]): void {
     const right = choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
     if (right.length === 1) return;
-    const found = right.length === 0 ? 'no answer comes out true' : `${right.length} answers come out true: ${right.join(', ')}`;
+    const found =
+      right.length === 0
+        ? 'no answer comes out true'
+        : `${right.length} answers come out true: ${right.join(', ')}`;
     this.fail(problem(beat.line, `${found}. One must`));
   }
 

@@ -7,18 +7,27 @@ import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 /** Words of English that are read aloud in a second. */
 const WORDS_A_SECOND = 2.2;
 /** For hands and a word about them, for a task, and for what was said otherwise: seconds. */
-const TALK: Readonly<Record<LessonStep['type'], number>> = { see: 5, predict: 50, do: 60, understand: 20 };
+const TALK: Readonly<Record<LessonStep['type'], number>> = {
+  see: 5,
+  predict: 50,
+  do: 60,
+  understand: 20,
+};
 /** Virtual time for one unit of wall time where a beat does not say it, roughly. */
 const USUAL_SPEED = 1 / 4;
 /** Nobody watches for longer, s. */
 const WATCHED_MAX = 40;
 
-const wordsOf = (text: LessonText | undefined): number => Object.values(text ?? {})[0]?.split(/\s+/).length ?? 0;
+const wordsOf = (text: LessonText | undefined): number =>
+  Object.values(text ?? {})[0]?.split(/\s+/).length ?? 0;
 
 function secondsOf(beat: LessonStep, { from, to }: PlayedStep): number {
-  const answers = beat.type === 'predict' ? beat.answers.reduce((sum, { text }) => sum + wordsOf(text), 0) : 0;
+  const answers =
+    beat.type === 'predict' ? beat.answers.reduce((sum, { text }) => sum + wordsOf(text), 0) : 0;
   const read = (wordsOf(beat.text) + wordsOf(beat.because) + answers) / WORDS_A_SECOND;
-  return TALK[beat.type] + read + Math.min(WATCHED_MAX, (to - from) / 1e6 / (beat.pace ?? USUAL_SPEED));
+  return (
+    TALK[beat.type] + read + Math.min(WATCHED_MAX, (to - from) / 1e6 / (beat.pace ?? USUAL_SPEED))
+  );
 }
 
 function stepOf(beat: LessonStep, played: PlayedStep, script: string, end: number): SheetStep {
@@ -28,9 +37,19 @@ function stepOf(beat: LessonStep, played: PlayedStep, script: string, end: numbe
     type: beat.type,
     text: beat.text,
     because: beat.because,
-    answers: beat.type === 'predict' ? beat.answers.map(({ text, idea }, i) => ({ text, idea, isTrue: right.includes(`${i + 1}`) })) : [],
+    answers:
+      beat.type === 'predict'
+        ? beat.answers.map(({ text, idea }, i) => ({
+            text,
+            idea,
+            isTrue: right.includes(`${i + 1}`),
+          }))
+        : [],
     clicked: beat.type === 'predict' && beat.click !== undefined ? right[0] : undefined,
-    way: beat.type === 'do' ? lines.map((line) => line.trim()).filter((line) => line !== '' && !line.startsWith('#')) : [],
+    way:
+      beat.type === 'do'
+        ? lines.map((line) => line.trim()).filter((line) => line !== '' && !line.startsWith('#'))
+        : [],
     seconds: Math.round(secondsOf(beat, played)),
   };
 }

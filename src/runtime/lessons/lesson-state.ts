@@ -5,7 +5,13 @@
 
 import { isQuiz, type LessonStep, type Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
-import type { AnswerView, LessonPanel, LessonPhase, LessonView, QuizQuestion } from '#protocol/lesson.ts';
+import type {
+  AnswerView,
+  LessonPanel,
+  LessonPhase,
+  LessonView,
+  QuizQuestion,
+} from '#protocol/lesson.ts';
 
 export interface LessonState {
   /** Index of the beat. */
@@ -31,12 +37,17 @@ export const enter = (lesson: Lesson, beat: number): LessonState => ({
 
 /** A question is answered once, by something that can be chosen; an empty name lets the run answer without a choice. */
 export function choose(state: LessonState, played: PlayedLesson, name: string): LessonState {
-  const isThere = name === '' || played.beats[state.beat]?.choices.some((choice) => choice.name === name) === true;
-  return state.phase === 'asking' && isThere ? { ...state, phase: 'playing', chosen: name === '' ? undefined : name } : state;
+  const isThere =
+    name === '' ||
+    played.beats[state.beat]?.choices.some((choice) => choice.name === name) === true;
+  return state.phase === 'asking' && isThere
+    ? { ...state, phase: 'playing', chosen: name === '' ? undefined : name }
+    : state;
 }
 
 /** All of the beat was seen, or its goal was reached. */
-export const stand = (state: LessonState): LessonState => (state.phase === 'asking' ? state : { ...state, phase: 'standing' });
+export const stand = (state: LessonState): LessonState =>
+  state.phase === 'asking' ? state : { ...state, phase: 'standing' };
 
 /** The panels that are open at a beat: those of the last one that said so. */
 function panelsAt(lesson: Lesson, beat: number): readonly LessonPanel[] {
@@ -44,10 +55,17 @@ function panelsAt(lesson: Lesson, beat: number): readonly LessonPanel[] {
 }
 
 /** What the page is told of it. Nothing of what the run is still to show. */
-export function viewOf(name: string, lesson: Lesson, played: PlayedLesson, state: LessonState, isAnew: boolean): LessonView {
+export function viewOf(
+  name: string,
+  lesson: Lesson,
+  played: PlayedLesson,
+  state: LessonState,
+  isAnew: boolean,
+): LessonView {
   const beat = lesson.beats[state.beat];
   const run = played.beats[state.beat];
-  if (beat === undefined || run === undefined) throw new RangeError(`the lesson has no beat ${state.beat}`);
+  if (beat === undefined || run === undefined)
+    throw new RangeError(`the lesson has no beat ${state.beat}`);
   const isSeen = state.phase === 'standing';
   const question = beat.type === 'predict' ? beat : undefined;
   const right = run.choices.find(({ isTrue }) => isTrue)?.name;
@@ -67,7 +85,9 @@ export function viewOf(name: string, lesson: Lesson, played: PlayedLesson, state
     right: isSeen ? right : undefined,
     idea: isSeen && state.chosen !== undefined && state.chosen !== right ? chosen?.idea : undefined,
     because: isSeen ? beat.because : undefined,
-    source: isSeen ? (beat.source ?? (beat.because === undefined ? undefined : lesson.source)) : undefined,
+    source: isSeen
+      ? (beat.source ?? (beat.because === undefined ? undefined : lesson.source))
+      : undefined,
     moment: isSeen ? run.moment : undefined,
     hint: beat.type === 'do' ? beat.hint : undefined,
     panels: panelsAt(lesson, state.beat),
@@ -77,12 +97,15 @@ export function viewOf(name: string, lesson: Lesson, played: PlayedLesson, state
     heard: isSeen ? run.heard : [],
     lost: [],
     ways: undefined,
-    asked: isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson) ? askedIn(lesson) : [],
+    asked:
+      isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson) ? askedIn(lesson) : [],
   };
 }
 
 const askedIn = ({ beats }: Lesson): readonly QuizQuestion[] =>
-  beats.flatMap((each, beat) => (each.type === 'predict' ? [{ beat, text: each.text, again: each.again }] : []));
+  beats.flatMap((each, beat) =>
+    each.type === 'predict' ? [{ beat, text: each.text, again: each.again }] : [],
+  );
 
 function answersOf(
   answers: readonly { readonly text: LessonView['text'] }[],

@@ -11,7 +11,8 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 const CLUSTER = `play new --nodes 3 --seed 7
 play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
-const lessonOf = (...beats: readonly string[]): string => ['lesson: A title', CLUSTER, ...beats].join('\n');
+const lessonOf = (...beats: readonly string[]): string =>
+  ['lesson: A title', CLUSTER, ...beats].join('\n');
 const ASKED = 'predict: Who leads after the leader has died?\nclick: member\n  if: leader = it';
 
 /** The lesson and its run, or what is wrong with it. */
@@ -19,17 +20,30 @@ function play(text: string) {
   const read = readLesson(text);
   if (read.type === 'error') return `${read.line}: ${read.message}`;
   const played = playLessonSync(read.lesson);
-  return played.problem === undefined ? { lesson: read.lesson, played } : `${played.problem.line}: ${played.problem.message}`;
+  return played.problem === undefined
+    ? { lesson: read.lesson, played }
+    : `${played.problem.line}: ${played.problem.message}`;
 }
 
 describe('a lesson', () => {
   it('can be copied from docs/lessons.md', () => {
-    const [, example = ''] = readFileSync(new URL('../../../docs/lessons.md', import.meta.url), 'utf8').split('```\n');
+    const [, example = ''] = readFileSync(
+      new URL('../../../docs/lessons.md', import.meta.url),
+      'utf8',
+    ).split('```\n');
     expect(play(example)).toBeTypeOf('object');
   });
 
   it('tells what clients were answered in a beat, by name and without', () => {
-    const read = play(lessonOf('see: Look', 'etcdctl put a 1', '&other etcdctl get a', 'wait other', 'understand: So it is.'));
+    const read = play(
+      lessonOf(
+        'see: Look',
+        'etcdctl put a 1',
+        '&other etcdctl get a',
+        'wait other',
+        'understand: So it is.',
+      ),
+    );
     expect(typeof read === 'object' && read.played.beats.map(({ heard }) => heard)).toMatchObject([
       [
         { client: 'you', line: 'etcdctl put a 1', answer: 'OK\n' },
@@ -49,9 +63,17 @@ describe('a lesson', () => {
     const read = readLesson(
       'lesson: Ein Titel\n  fr: Un titre\nlanguage: de\nsee: Schau\n  fr: Regarde\nplay run 1s\nunderstand: Ja\n  en: Yes',
     );
-    expect(read).toEqual({ type: 'error', line: 8, message: expect.stringContaining('en: is no word of a lesson') as string });
-    const right = readLesson('lesson: Ein Titel\n  fr: Un titre\nlanguage: de\nsee: Schau\n  fr: Regarde');
-    expect(right).toMatchObject({ lesson: { languages: ['de', 'fr'], beats: [{ text: { de: 'Schau', fr: 'Regarde' } }] } });
+    expect(read).toEqual({
+      type: 'error',
+      line: 8,
+      message: expect.stringContaining('en: is no word of a lesson') as string,
+    });
+    const right = readLesson(
+      'lesson: Ein Titel\n  fr: Un titre\nlanguage: de\nsee: Schau\n  fr: Regarde',
+    );
+    expect(right).toMatchObject({
+      lesson: { languages: ['de', 'fr'], beats: [{ text: { de: 'Schau', fr: 'Regarde' } }] },
+    });
   });
 
   it('gives a state to ask about, once its beat was played', () => {
@@ -101,7 +123,10 @@ describe('a lesson', () => {
     expect(played.beats.map(({ cluster }) => cluster)).toEqual([0, 0, 1]);
     expect(rightOf(played.beats[1])).toEqual(['etcd-3']);
     const [first] = played.beats;
-    const own = { at: (first?.from ?? 0) + 500_000, command: { type: 'kill', nodes: ['etcd-3'], powerLoss: false } } as const;
+    const own = {
+      at: (first?.from ?? 0) + 500_000,
+      command: { type: 'kill', nodes: ['etcd-3'], powerLoss: false },
+    } as const;
     const commands = [...(first?.spec.commands.slice(0, first.before) ?? []), own];
     const done = playLessonSync(lesson, { done: [{ beat: 0, commands, at: own.at + 100_000 }] });
     expect(done.problem).toBeUndefined();
@@ -117,8 +142,15 @@ describe('a lesson', () => {
     );
     const found = play(file);
     if (typeof found !== 'object') throw new Error(found);
-    const asked = [{ beat: 0, text: { en: 'Who leads after the leader has died?' }, again: ['03-first-election', '06-how-many'] }];
-    const view = (beat: number, state = enter(found.lesson, beat)) => viewOf('', found.lesson, found.played, stand(state), false);
+    const asked = [
+      {
+        beat: 0,
+        text: { en: 'Who leads after the leader has died?' },
+        again: ['03-first-election', '06-how-many'],
+      },
+    ];
+    const view = (beat: number, state = enter(found.lesson, beat)) =>
+      viewOf('', found.lesson, found.played, stand(state), false);
     expect(view(1).asked).toEqual(asked);
     expect(view(0).asked).toEqual([]);
     expect(readLesson('lesson: One\nsee: Look\nagain: 01-one')).toMatchObject({
@@ -148,7 +180,11 @@ describe('a lesson', () => {
   });
 
   it('says what `violated` and `vote` mean over its run', () => {
-    const cut = ['play isolate etcd-1', 'at etcd-1: etcdctl put a 1', 'play until "leader and not leader = etcd-1" --within 20s'];
+    const cut = [
+      'play isolate etcd-1',
+      'at etcd-1: etcdctl put a 1',
+      'play until "leader and not leader = etcd-1" --within 20s',
+    ];
     const asked =
       'predict: Is a promise broken?\nanswer: Yes\n if: violated leader-completeness\nanswer: No\n never: violated\nrule: commit-without-majority';
     const found = play(lessonOf(asked, ...cut));
@@ -161,14 +197,42 @@ describe('a lesson', () => {
   it.each([
     ['without a beat', 'lesson: A title\nplay new', /^1: a lesson needs a beat/],
     ['without a cluster', 'lesson: A title\nsee: Look', /^2: a lesson begins with its cluster/],
-    ['with a word that is none', lessonOf('see: Look', 'becuase: No'), /^6: becuase: is no word of a lesson/],
-    ['with a word at the wrong place', lessonOf('see: Look', 'goal: leader'), /^6: goal: does not belong in the beat see/],
-    ['with a word twice', lessonOf('see: Look', 'because: One', 'because: Two'), /^7: because: stands there twice/],
-    ['with an answer that nobody can check', lessonOf('predict: What?', 'answer: This', 'answer: That'), /^6: answer: needs a condition/],
-    ['with a condition that cannot be read', lessonOf('do: Try', 'goal: leadr'), /^6: unknown condition leadr/],
-    ['with a member that is not there', lessonOf('do: Try', 'goal: leader = etcd-9'), /^6: no member etcd-9: there are etcd-1/],
+    [
+      'with a word that is none',
+      lessonOf('see: Look', 'becuase: No'),
+      /^6: becuase: is no word of a lesson/,
+    ],
+    [
+      'with a word at the wrong place',
+      lessonOf('see: Look', 'goal: leader'),
+      /^6: goal: does not belong in the beat see/,
+    ],
+    [
+      'with a word twice',
+      lessonOf('see: Look', 'because: One', 'because: Two'),
+      /^7: because: stands there twice/,
+    ],
+    [
+      'with an answer that nobody can check',
+      lessonOf('predict: What?', 'answer: This', 'answer: That'),
+      /^6: answer: needs a condition/,
+    ],
+    [
+      'with a condition that cannot be read',
+      lessonOf('do: Try', 'goal: leadr'),
+      /^6: unknown condition leadr/,
+    ],
+    [
+      'with a member that is not there',
+      lessonOf('do: Try', 'goal: leader = etcd-9'),
+      /^6: no member etcd-9: there are etcd-1/,
+    ],
     ['with a line that cannot be read', lessonOf('see: Look', 'wait'), /^6: wait needs the name/],
-    ['with a line that fails', lessonOf('see: Look', 'play until "leaders = 3" --within 1s'), /^6: play until.*not within 1000 ms/s],
+    [
+      'with a line that fails',
+      lessonOf('see: Look', 'play until "leaders = 3" --within 1s'),
+      /^6: play until.*not within 1000 ms/s,
+    ],
     [
       'whose question has no true answer',
       lessonOf('predict: Who?\nanswer: a\n if: leaders = 3\nanswer: b\n if: leaders = 2'),
@@ -179,9 +243,21 @@ describe('a lesson', () => {
       lessonOf('predict: Who?\nanswer: a\n if: leader\nanswer: b\n if: leaders = 1'),
       /^5: 2 answers come out true: 1, 2/,
     ],
-    ['whose goal is there already', lessonOf('do: Try', 'goal: leader'), /^6: this goal is reached before/],
-    ['whose goal its own way does not reach', lessonOf('do: Try', 'goal: dead etcd-1', 'play kill etcd-2'), /^6: this goal is not reached/],
-    ['whose moment never comes', lessonOf('see: Look', 'moment: leaders = 3', 'play run 1s'), /^6: this moment never comes/],
+    [
+      'whose goal is there already',
+      lessonOf('do: Try', 'goal: leader'),
+      /^6: this goal is reached before/,
+    ],
+    [
+      'whose goal its own way does not reach',
+      lessonOf('do: Try', 'goal: dead etcd-1', 'play kill etcd-2'),
+      /^6: this goal is not reached/,
+    ],
+    [
+      'whose moment never comes',
+      lessonOf('see: Look', 'moment: leaders = 3', 'play run 1s'),
+      /^6: this moment never comes/,
+    ],
     [
       'with another cluster in the middle of a beat',
       lessonOf('see: Look', 'play run 1s', 'play new --nodes 1'),
@@ -193,11 +269,14 @@ describe('a lesson', () => {
 
   it('is advised on what is hard to read', () => {
     const long = Array.from({ length: 26 }, () => 'word').join(' ');
-    const found = play(lessonOf(`predict: ${long}.`, 'answer: a', ' if: leader', 'answer: b', ' if: leaders = 2'));
+    const found = play(
+      lessonOf(`predict: ${long}.`, 'answer: a', ' if: leader', 'answer: b', ' if: leaders = 2'),
+    );
     if (typeof found !== 'object') throw new Error(found);
-    expect(adviceOn(found.lesson, found.played).map(({ line, message }) => `${line} ${message.slice(0, 15)}`)).toEqual([
-      '5 a long sentence',
-      '8 idea: is missin',
-    ]);
+    expect(
+      adviceOn(found.lesson, found.played).map(
+        ({ line, message }) => `${line} ${message.slice(0, 15)}`,
+      ),
+    ).toEqual(['5 a long sentence', '8 idea: is missin']);
   });
 });

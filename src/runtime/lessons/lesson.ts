@@ -104,7 +104,8 @@ export interface Lesson {
 }
 
 /** Whether its last page says what was known, and what deserves another look. */
-export const isQuiz = ({ beats }: Lesson): boolean => beats.some((beat) => beat.type === 'predict' && beat.again.length > 0);
+export const isQuiz = ({ beats }: Lesson): boolean =>
+  beats.some((beat) => beat.type === 'predict' && beat.again.length > 0);
 
 /** What is wrong with a lesson, and in which line. */
 export interface LessonProblem {

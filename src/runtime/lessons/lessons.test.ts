@@ -20,7 +20,9 @@ const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
 
 describe('the lessons of the course', () => {
   it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {
-    const read = readLesson(readFileSync(new URL(file, isOfCourse(file) ? FOLDER : SCENARIOS), 'utf8'));
+    const read = readLesson(
+      readFileSync(new URL(file, isOfCourse(file) ? FOLDER : SCENARIOS), 'utf8'),
+    );
     if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
     const { lesson } = read;
     const played = playLessonSync(lesson);
@@ -32,7 +34,9 @@ describe('the lessons of the course', () => {
     const named = lesson.beats.flatMap((beat) => (beat.type === 'predict' ? beat.again : []));
     for (const name of named) expect(FILES).toContain(`${name}.play`);
     // Of a quiz every question says where it is explained.
-    if (isQuiz(lesson)) for (const beat of lesson.beats) expect(beat.type === 'predict' ? beat.again : [beat]).not.toEqual([]);
+    if (isQuiz(lesson))
+      for (const beat of lesson.beats)
+        expect(beat.type === 'predict' ? beat.again : [beat]).not.toEqual([]);
   });
 
   it('ends each chapter with a quiz', () => {
@@ -40,7 +44,9 @@ describe('the lessons of the course', () => {
       const read = readLesson(readFileSync(new URL(file, FOLDER), 'utf8'));
       return read.type === 'ok' ? [read.lesson] : [];
     });
-    const ends = lessons.filter(({ chapter }, i) => chapter?.['en'] !== lessons[i + 1]?.chapter?.['en']);
+    const ends = lessons.filter(
+      ({ chapter }, i) => chapter?.['en'] !== lessons[i + 1]?.chapter?.['en'],
+    );
     expect(ends.map(isQuiz)).toEqual([true, true, true, true, true, true]);
   });
 });

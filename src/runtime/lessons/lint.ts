@@ -14,32 +14,50 @@ const CHARACTERS = 2;
 /** Says what could be better, each with its line. */
 export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly LessonProblem[] {
   const advice: LessonProblem[] = [];
-  const say = (line: number, message: string): void => void advice.push({ type: 'error', line, message });
+  const say = (line: number, message: string): void =>
+    void advice.push({ type: 'error', line, message });
   const extra = lesson.beats[STEPS_MAX];
-  if (extra !== undefined) say(extra.line, `${lesson.beats.length} beats: ${STEPS_MAX} are enough for one lesson`);
-  for (const { line, text } of [{ line: 1, text: lesson.title }, ...lesson.beats.flatMap(textsOf)]) {
+  if (extra !== undefined)
+    say(extra.line, `${lesson.beats.length} beats: ${STEPS_MAX} are enough for one lesson`);
+  for (const { line, text } of [
+    { line: 1, text: lesson.title },
+    ...lesson.beats.flatMap(textsOf),
+  ]) {
     for (const language of lesson.languages) {
       const said = text[language];
       if (said === undefined) say(line, `not said in ${language}`);
-      else for (const sentence of sentencesOf(said)) if (wordsOf(sentence) > WORDS_MAX) say(line, `a long sentence: ${sentence}`);
+      else
+        for (const sentence of sentencesOf(said))
+          if (wordsOf(sentence) > WORDS_MAX) say(line, `a long sentence: ${sentence}`);
     }
   }
   for (const { line, text } of lesson.beats)
-    for (const said of Object.values(text)) if (wordsOf(said) > STEP_WORDS_MAX) say(line, `more than one breath: ${said}`);
+    for (const said of Object.values(text))
+      if (wordsOf(said) > STEP_WORDS_MAX) say(line, `more than one breath: ${said}`);
   for (const [i, beat] of lesson.beats.entries()) {
     if (beat.type !== 'predict') continue;
-    const wrong = beat.answers.filter(({ idea }, n) => idea === undefined && beats[i]?.choices[n]?.isTrue === false);
-    for (const { line } of wrong) say(line, 'idea: is missing, which says what those thought who choose this');
+    const wrong = beat.answers.filter(
+      ({ idea }, n) => idea === undefined && beats[i]?.choices[n]?.isTrue === false,
+    );
+    for (const { line } of wrong)
+      say(line, 'idea: is missing, which says what those thought who choose this');
   }
   return advice;
 }
 
-function textsOf(beat: LessonStep): readonly { readonly line: number; readonly text: LessonText }[] {
-  const at = (text: LessonText | undefined, line = beat.line) => (text === undefined ? [] : [{ line, text }]);
+function textsOf(
+  beat: LessonStep,
+): readonly { readonly line: number; readonly text: LessonText }[] {
+  const at = (text: LessonText | undefined, line = beat.line) =>
+    text === undefined ? [] : [{ line, text }];
   const own = [...at(beat.text), ...at(beat.because)];
   if (beat.type === 'do') return [...own, ...at(beat.hint)];
   if (beat.type !== 'predict') return own;
-  return [...own, ...beat.answers.flatMap(({ line, text, idea }) => [...at(text, line), ...at(idea, line)]), ...at(beat.click?.idea)];
+  return [
+    ...own,
+    ...beat.answers.flatMap(({ line, text, idea }) => [...at(text, line), ...at(idea, line)]),
+    ...at(beat.click?.idea),
+  ];
 }
 
 const sentencesOf = (text: string): readonly string[] =>

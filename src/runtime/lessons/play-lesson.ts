@@ -46,11 +46,20 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLes
     listener: violations.listener,
     violations: violations.names,
   });
-  const course = new LessonRecorder(lesson, violations, { isStrict: broken.length === 0, done: setup.done ?? [], heard });
+  const course = new LessonRecorder(lesson, violations, {
+    isStrict: broken.length === 0,
+    done: setup.done ?? [],
+    heard,
+  });
   const end = yield* lookingOn(scenario, course);
   if (end !== undefined) {
     const { failure, sim } = end;
-    if (failure !== undefined) course.fail({ type: 'error', line: failure.line, message: `${failure.text}\n${failure.message}` });
+    if (failure !== undefined)
+      course.fail({
+        type: 'error',
+        line: failure.line,
+        message: `${failure.text}\n${failure.message}`,
+      });
     yield* course.end(sim);
   }
   return course.played;

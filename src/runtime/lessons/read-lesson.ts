@@ -15,13 +15,26 @@ import type {
 import { readLines, type LessonWord, type Said } from '#runtime/lessons/lesson-lines.ts';
 import { readDrawing } from '#analysis/reachability/read-sketch.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import { DECIDED_QUESTIONS, LESSON_PANELS, type DecidedQuestion, type LessonPanel } from '#protocol/lesson.ts';
+import {
+  DECIDED_QUESTIONS,
+  LESSON_PANELS,
+  type DecidedQuestion,
+  type LessonPanel,
+} from '#protocol/lesson.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonProblem;
 
 const STEPS = ['see', 'predict', 'do', 'understand'] as const;
 const HEAD: readonly LessonWord[] = ['lesson', 'chapter', 'belief', 'language', 'source'];
-const OF_EACH_STEP: readonly LessonWord[] = ['because', 'source', 'moment', 'pace', 'show', 'draw', 'decided'];
+const OF_EACH_STEP: readonly LessonWord[] = [
+  'because',
+  'source',
+  'moment',
+  'pace',
+  'show',
+  'draw',
+  'decided',
+];
 /** What may stand in a beat besides. */
 const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonWord[]>> = {
   see: [],
@@ -44,7 +57,8 @@ class Wrong extends Error {
   }
 }
 
-const isStep = (word: LessonWord): word is (typeof STEPS)[number] => STEPS.some((beat) => beat === word);
+const isStep = (word: LessonWord): word is (typeof STEPS)[number] =>
+  STEPS.some((beat) => beat === word);
 
 /** Reads a lesson. */
 export function readLesson(text: string): LessonResult {
@@ -64,9 +78,16 @@ export function readLesson(text: string): LessonResult {
       beats.push(readStep(said.slice(at, end)));
       at = end;
     }
-    if (beats.length > STEPS_MAX) throw new Wrong(beats[STEPS_MAX]?.line ?? 1, `a lesson has at most ${STEPS_MAX} beats`);
-    const idle = separators.find((line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0));
-    if (idle !== undefined) throw new Wrong(idle, '--- stands between two beats: what follows it is played unseen, up to the next');
+    if (beats.length > STEPS_MAX)
+      throw new Wrong(beats[STEPS_MAX]?.line ?? 1, `a lesson has at most ${STEPS_MAX} beats`);
+    const idle = separators.find(
+      (line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0),
+    );
+    if (idle !== undefined)
+      throw new Wrong(
+        idle,
+        '--- stands between two beats: what follows it is played unseen, up to the next',
+      );
     const of = (word: LessonWord) => head.find((each) => each.word === word)?.text;
     const lesson = {
       title: title.text,
@@ -95,7 +116,8 @@ function hold(said: readonly Said[], allowed: readonly LessonWord[], where: stri
 }
 
 function readStep([first, ...rest]: readonly Said[]): LessonStep {
-  if (first === undefined || !isStep(first.word)) throw new TypeError('a beat begins with its word');
+  if (first === undefined || !isStep(first.word))
+    throw new TypeError('a beat begins with its word');
   const { word: type, line, text } = first;
   hold(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the beat ${type}:`);
   const find = (word: LessonWord): Said | undefined => rest.find((each) => each.word === word);
@@ -120,12 +142,26 @@ function readStep([first, ...rest]: readonly Said[]): LessonStep {
       const goal = find('goal');
       if (goal === undefined) throw new Wrong(line, 'do: needs a goal:');
       const keep = find('keep');
-      if (keep !== undefined && keep.value !== 'data') throw new Wrong(keep.line, 'keep: is data: no confirmed value may be lost');
+      if (keep !== undefined && keep.value !== 'data')
+        throw new Wrong(keep.line, 'keep: is data: no confirmed value may be lost');
       const hint = find('hint')?.text;
-      return { type, ...base, goal: readCondition(goal), hint, keepsData: keep !== undefined, takes: readMember(find('take')) };
+      return {
+        type,
+        ...base,
+        goal: readCondition(goal),
+        hint,
+        keepsData: keep !== undefined,
+        takes: readMember(find('take')),
+      };
     }
     case 'predict': {
-      return { type, ...base, ...readAnswers(line, rest), rule: readRule(find('rule')), again: readNames(find('again')) };
+      return {
+        type,
+        ...base,
+        ...readAnswers(line, rest),
+        rule: readRule(find('rule')),
+        again: readNames(find('again')),
+      };
     }
   }
 }
@@ -138,7 +174,10 @@ function readCondition({ value, line }: Said): LessonCondition {
 
 function readMember(take: Said | undefined): string | undefined {
   if (take !== undefined && !/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(take.value))
-    throw new Wrong(take.line, 'take: is the name of the member that the learner decides for, such as etcd-3');
+    throw new Wrong(
+      take.line,
+      'take: is the name of the member that the learner decides for, such as etcd-3',
+    );
   return take?.value;
 }
 
@@ -146,11 +185,15 @@ function readSpeed({ value, line }: Said): number {
   const [, over = '', under = '1'] = /^(\d{1,4}(?:\.\d{1,4})?)(?:\/(\d{1,4}))?$/.exec(value) ?? [];
   const pace = Number(over) / Number(under);
   if (over === '' || !Number.isFinite(pace) || pace < 0.0001 || pace > 100)
-    throw new Wrong(line, 'pace: is a number or a fraction, such as 1/50: virtual seconds in one second');
+    throw new Wrong(
+      line,
+      'pace: is a number or a fraction, such as 1/50: virtual seconds in one second',
+    );
   return pace;
 }
 
-const listOf = (text: string, separator: string): string[] => text.split(separator).map((item) => item.trim());
+const listOf = (text: string, separator: string): string[] =>
+  text.split(separator).map((item) => item.trim());
 
 /** Members stand in one line here. */
 function drawnState({ value, line }: Said): string {
@@ -162,7 +205,8 @@ function drawnState({ value, line }: Said): string {
 
 function readDecided({ value, line }: Said): DecidedQuestion {
   const question = DECIDED_QUESTIONS.find((each) => each === value);
-  if (question === undefined) throw new Wrong(line, `decided: is one of ${DECIDED_QUESTIONS.join(', ')}`);
+  if (question === undefined)
+    throw new Wrong(line, `decided: is one of ${DECIDED_QUESTIONS.join(', ')}`);
   return question;
 }
 
@@ -170,14 +214,16 @@ function readPanels({ value, line }: Said): readonly LessonPanel[] {
   if (value === 'stage') return [];
   return listOf(value, ',').map((name) => {
     const panel = LESSON_PANELS.find((each) => each === name);
-    if (panel === undefined) throw new Wrong(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
+    if (panel === undefined)
+      throw new Wrong(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
     return panel;
   });
 }
 
 function readRule(said: Said | undefined): (typeof BROKEN_RULES)[number] | undefined {
   const rule = BROKEN_RULES.find((each) => each === said?.value);
-  if (said !== undefined && rule === undefined) throw new Wrong(said.line, `rule: is one of ${BROKEN_RULES.join(', ')}`);
+  if (said !== undefined && rule === undefined)
+    throw new Wrong(said.line, `rule: is one of ${BROKEN_RULES.join(', ')}`);
   return rule;
 }
 
@@ -200,28 +246,41 @@ function readAnswers(
   const owned = new Set<Said>();
   for (const [i, first] of said.entries()) {
     if (first.word !== 'answer' && first.word !== 'click') continue;
-    const next = said.findIndex(({ word }, at) => at > i && (word === 'answer' || word === 'click'));
+    const next = said.findIndex(
+      ({ word }, at) => at > i && (word === 'answer' || word === 'click'),
+    );
     const own = said.slice(i + 1, next === -1 ? undefined : next);
     for (const each of own) owned.add(each);
     const conditions = own.flatMap((each) => conditionOf(each, first));
     if (conditions.length === 0)
-      throw new Wrong(first.line, `${first.word}: needs a condition below it: if:, ever: or never:. The run decides what is true`);
+      throw new Wrong(
+        first.line,
+        `${first.word}: needs a condition below it: if:, ever: or never:. The run decides what is true`,
+      );
     const idea = own.find(({ word }) => word === 'idea')?.text;
-    if (first.word === 'answer') answers.push({ line: first.line, text: first.text, conditions, idea });
-    else if (first.value === 'member' || first.value === 'entry') click = { line: first.line, on: first.value, conditions, idea };
+    if (first.word === 'answer')
+      answers.push({ line: first.line, text: first.text, conditions, idea });
+    else if (first.value === 'member' || first.value === 'entry')
+      click = { line: first.line, on: first.value, conditions, idea };
     else throw new Wrong(first.line, 'click: is member or entry');
   }
-  const stray = said.find((each) => ['if', 'ever', 'never', 'idea'].includes(each.word) && !owned.has(each));
+  const stray = said.find(
+    (each) => ['if', 'ever', 'never', 'idea'].includes(each.word) && !owned.has(each),
+  );
   if (stray !== undefined) throw new Wrong(stray.line, `${stray.word}: belongs below an answer:`);
-  if (click !== undefined && answers.length > 0) throw new Wrong(click.line, 'a question is answered by a click or by one of its answers');
-  if (click === undefined && answers.length < 2) throw new Wrong(line, 'predict: needs two answers at least, or a click:');
-  if (answers.length > ANSWERS_MAX) throw new Wrong(line, `a question has at most ${ANSWERS_MAX} answers`);
+  if (click !== undefined && answers.length > 0)
+    throw new Wrong(click.line, 'a question is answered by a click or by one of its answers');
+  if (click === undefined && answers.length < 2)
+    throw new Wrong(line, 'predict: needs two answers at least, or a click:');
+  if (answers.length > ANSWERS_MAX)
+    throw new Wrong(line, `a question has at most ${ANSWERS_MAX} answers`);
   return { answers, click };
 }
 
 function conditionOf({ word, value, line }: Said, of: Said): readonly AnswerCondition[] {
   if (word !== 'if' && word !== 'ever' && word !== 'never') return [];
-  if (of.word === 'click' && !IT.test(value)) throw new Wrong(line, 'the condition of a click says it for what was clicked: leader = it');
+  if (of.word === 'click' && !IT.test(value))
+    throw new Wrong(line, 'the condition of a click says it for what was clicked: leader = it');
   const parsed = parsePredicate(withIt(value, '1'), { events: EVENT_KINDS });
   if (parsed.type === 'error') throw new Wrong(line, parsed.message);
   return [{ when: word, line, text: value }];
@@ -230,4 +289,5 @@ function conditionOf({ word, value, line }: Said, of: Said): readonly AnswerCond
 const IT = /(?<=^|[\s(=])it(?=$|[\s)])/;
 
 /** A condition of a click, with what was clicked in the place of `it`. */
-export const withIt = (condition: string, it: string): string => condition.replaceAll(new RegExp(IT, 'g'), it);
+export const withIt = (condition: string, it: string): string =>
+  condition.replaceAll(new RegExp(IT, 'g'), it);

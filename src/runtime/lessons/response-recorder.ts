@@ -23,7 +23,8 @@ export class ResponseRecorder {
   /** A line is about to be played. */
   line(text: string): void {
     const [, name = this.#client, command = ''] = COMMAND.exec(text.trim()) ?? [];
-    if (/^(etcdctl|curl)\b/.test(command)) this.#lines.set(name, command.replace(/ --endpoints=\S+/, ''));
+    if (/^(etcdctl|curl)\b/.test(command))
+      this.#lines.set(name, command.replace(/ --endpoints=\S+/, ''));
     else this.#lines.delete(name);
   }
 
@@ -33,7 +34,10 @@ export class ResponseRecorder {
     const last = this.#answers.at(-1);
     const goesOn = last?.client === client && last.line === line && last.isError === isError;
     const answer = `${goesOn ? last.answer : ''}${text}`.slice(0, CHARACTERS_MAX);
-    this.#answers = [...(goesOn ? this.#answers.slice(0, -1) : this.#answers), { client, line, answer, isError }].slice(-ANSWERS_MAX);
+    this.#answers = [
+      ...(goesOn ? this.#answers.slice(0, -1) : this.#answers),
+      { client, line, answer, isError },
+    ].slice(-ANSWERS_MAX);
   }
 
   /** What was answered since this was asked last. */

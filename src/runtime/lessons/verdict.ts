@@ -31,7 +31,11 @@ export class Grader {
   }
 
   /** @param world as it is when the question is asked */
-  static begin(beat: QuestionStep, sim: Simulator, violations: () => readonly string[]): Grader | LessonProblem {
+  static begin(
+    beat: QuestionStep,
+    sim: Simulator,
+    violations: () => readonly string[],
+  ): Grader | LessonProblem {
     const candidates: Candidate[] = [];
     for (const { name, conditions } of choicesOf(beat, sim)) {
       const watched: Candidate['conditions'][number][] = [];
@@ -56,7 +60,8 @@ export class Grader {
     const choices: Choice[] = [];
     for (const { name, conditions } of this.#candidates) {
       let isTrue = true;
-      for (const { when, watch } of conditions) isTrue &&= when === 'if' ? yield* watch.holds(sim) : watch.hasHeld === (when === 'ever');
+      for (const { when, watch } of conditions)
+        isTrue &&= when === 'if' ? yield* watch.holds(sim) : watch.hasHeld === (when === 'ever');
       choices.push({ name, isTrue });
     }
     return choices;
@@ -68,12 +73,19 @@ function choicesOf(
   sim: Simulator,
 ): readonly { readonly name: string; readonly conditions: readonly AnswerCondition[] }[] {
   const { answers, click } = beat;
-  if (click === undefined) return answers.map(({ conditions }, i) => ({ name: `${i + 1}`, conditions }));
+  if (click === undefined)
+    return answers.map(({ conditions }, i) => ({ name: `${i + 1}`, conditions }));
   const { slots } = sim.core;
   const last = Math.max(0, ...slots.map(({ status }) => status?.lastIndex ?? 0));
   const names =
     click.on === 'member'
       ? slots.map(({ name }) => name)
-      : Array.from({ length: Math.min(last, ENTRIES_MAX) }, (_, i) => `${Math.max(0, last - ENTRIES_MAX) + i + 1}`);
-  return names.map((name) => ({ name, conditions: click.conditions.map((each) => ({ ...each, text: withIt(each.text, name) })) }));
+      : Array.from(
+          { length: Math.min(last, ENTRIES_MAX) },
+          (_, i) => `${Math.max(0, last - ENTRIES_MAX) + i + 1}`,
+        );
+  return names.map((name) => ({
+    name,
+    conditions: click.conditions.map((each) => ({ ...each, text: withIt(each.text, name) })),
+  }));
 }

@@ -24,8 +24,10 @@ export class Watch {
       const look = this.#condition.look(sim);
       if (look.type === 'value') return look.holds;
       const supply = yield { type: 'ask', questions: look.questions };
-      if (supply.type !== 'answers') throw new TypeError(`answers were asked for, not ${supply.type}`);
-      for (const [i, question] of look.questions.entries()) this.#condition.answer(question, supply.answers[i]);
+      if (supply.type !== 'answers')
+        throw new TypeError(`answers were asked for, not ${supply.type}`);
+      for (const [i, question] of look.questions.entries())
+        this.#condition.answer(question, supply.answers[i]);
     }
   }
 
@@ -54,8 +56,15 @@ export class Watch {
 }
 
 /** A condition over a world, whose members it may name; a text says what is wrong with it. */
-export function watchOf(text: string, sim: Simulator, violations: () => readonly string[]): Watch | string {
-  const parsed = parsePredicate(text, { events: EVENT_KINDS, members: sim.core.slots.map(({ name }) => name) });
+export function watchOf(
+  text: string,
+  sim: Simulator,
+  violations: () => readonly string[],
+): Watch | string {
+  const parsed = parsePredicate(text, {
+    events: EVENT_KINDS,
+    members: sim.core.slots.map(({ name }) => name),
+  });
   if (parsed.type === 'error') return parsed.message;
   return new Watch(new Condition({ predicate: parsed.predicate, since: 'last-look', violations }));
 }

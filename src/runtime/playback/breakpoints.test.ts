@@ -75,8 +75,13 @@ describe('a breakpoint', () => {
     await page.tab.passUntil(() => page.frame?.headline.type === 'leader', 30 * SECOND);
     await page.controller.pause();
     await page.controller.addBreakpoint('lease-of "k" changes on etcd-3');
-    await page.controller.execute('main', 'L=$(etcdctl lease grant 100 | cut -d" " -f2); etcdctl put k v --lease=$L');
-    expect(await page.untilStopped()).toMatchObject({ condition: 'lease-of "k" changes on etcd-3' });
+    await page.controller.execute(
+      'main',
+      'L=$(etcdctl lease grant 100 | cut -d" " -f2); etcdctl put k v --lease=$L',
+    );
+    expect(await page.untilStopped()).toMatchObject({
+      condition: 'lease-of "k" changes on etcd-3',
+    });
   });
 
   it('is typed, listed, switched off and deleted', async () => {
@@ -86,14 +91,19 @@ describe('a breakpoint', () => {
     expect(await page.line('play break disable 2')).toBe(0);
     page.text = '';
     expect(await page.line('play break list')).toBe(0);
-    expect(page.text).toBe('1  term > 99  (0 hits)\n2  outcome any = unknown  (0 hits, disabled)\n');
+    expect(page.text).toBe(
+      '1  term > 99  (0 hits)\n2  outcome any = unknown  (0 hits, disabled)\n',
+    );
     expect(await page.line('play break delete 1')).toBe(0);
     expect(await page.line('play break delete 1')).toBe(1);
     expect(await page.controller.breakpoints()).toMatchObject([{ id: 2, enabled: false }]);
     expect(await page.line('play break delete')).toBe(2);
     expect(await page.line('play break "term >"')).toBe(2);
     expect(page.text).toContain('term is compared with a whole number');
-    expect(await page.controller.addBreakpoint('leader = etcd-7')).toMatchObject({ type: 'error', column: 10 });
+    expect(await page.controller.addBreakpoint('leader = etcd-7')).toMatchObject({
+      type: 'error',
+      column: 10,
+    });
   });
 
   it('is not part of the run: the trace is what it is without', async () => {
@@ -118,6 +128,8 @@ describe('a breakpoint', () => {
     const page = await Page.open();
     await page.controller.addBreakpoint('leader = etcd-3');
     await page.controller.newRun({ nodes: 1 });
-    expect(await page.controller.breakpoints()).toMatchObject([{ problem: 'no member etcd-3: there are default' }]);
+    expect(await page.controller.breakpoints()).toMatchObject([
+      { problem: 'no member etcd-3: there are default' },
+    ]);
   });
 });

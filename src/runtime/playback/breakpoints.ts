@@ -50,25 +50,45 @@ export class Breakpoints {
     const members = membersOf(this.#present());
     return this.#all.map(({ id, text, enabled, hits, lastHitAt }) => {
       const parsed = parsePredicate(text, members === undefined ? {} : { members });
-      return { id, condition: text, enabled, hits, lastHitAt, problem: parsed.type === 'error' ? parsed.message : undefined };
+      return {
+        id,
+        condition: text,
+        enabled,
+        hits,
+        lastHitAt,
+        problem: parsed.type === 'error' ? parsed.message : undefined,
+      };
     });
   }
 
   /** Adds one; it is looked at at once, so that what holds already does not stop time. */
   async add(text: string): Promise<BreakpointAnswer> {
     const refused = (message: string): BreakpointAnswer => ({ type: 'error', message, column: 0 });
-    if (text.length > CONDITION_MAX) return refused(`a condition has at most ${CONDITION_MAX} characters`);
-    if (this.#all.length >= BREAKPOINTS_MAX) return refused(`there are ${BREAKPOINTS_MAX} breakpoints already: delete one`);
+    if (text.length > CONDITION_MAX)
+      return refused(`a condition has at most ${CONDITION_MAX} characters`);
+    if (this.#all.length >= BREAKPOINTS_MAX)
+      return refused(`there are ${BREAKPOINTS_MAX} breakpoints already: delete one`);
     const run = this.#present();
     const members = membersOf(run);
-    const parsed = parsePredicate(text, { events: EVENT_KINDS, ...(members === undefined ? {} : { members }) });
+    const parsed = parsePredicate(text, {
+      events: EVENT_KINDS,
+      ...(members === undefined ? {} : { members }),
+    });
     if (parsed.type === 'error') return parsed;
     const condition = new Condition({
       predicate: parsed.predicate,
       since: 'last-look',
       violations: () => this.#present()?.violations ?? [],
     });
-    const added: Breakpoint = { id: this.#nextId++, text, condition, enabled: true, hits: 0, lastHitAt: undefined, held: undefined };
+    const added: Breakpoint = {
+      id: this.#nextId++,
+      text,
+      condition,
+      enabled: true,
+      hits: 0,
+      lastHitAt: undefined,
+      held: undefined,
+    };
     this.#all.push(added);
     this.#changed = true;
     if (run !== undefined) added.held = await look(added, run, undefined);
@@ -114,7 +134,8 @@ export class Breakpoints {
       if (!each.enabled) continue;
       const before = each.held;
       each.held = await look(each, run, actors);
-      const cameToHold = each.held && (before === false || !each.condition.holdsWithoutMoment(run.sim));
+      const cameToHold =
+        each.held && (before === false || !each.condition.holdsWithoutMoment(run.sim));
       if (!cameToHold) continue;
       each.hits++;
       each.lastHitAt = run.played;
@@ -135,7 +156,9 @@ export class Breakpoints {
     switch (action.type) {
       case 'add': {
         const added = await this.add(action.condition);
-        return added.type === 'ok' ? { text: `breakpoint ${added.id}\n`, failed: false } : { text: added.message, failed: true };
+        return added.type === 'ok'
+          ? { text: `breakpoint ${added.id}\n`, failed: false }
+          : { text: added.message, failed: true };
       }
       case 'list':
         return { text: listText(this.list()), failed: false };
@@ -147,19 +170,27 @@ export class Breakpoints {
         return { text: '', failed: false };
       case 'enable':
       case 'disable':
-        return (await this.enable(action.id, action.type === 'enable')) ? { text: '', failed: false } : none(action.id);
+        return (await this.enable(action.id, action.type === 'enable'))
+          ? { text: '', failed: false }
+          : none(action.id);
     }
   }
 }
 
-const membersOf = (run: LiveRun | undefined): readonly string[] | undefined => run?.sim.core.slots.map((slot) => slot.name);
+const membersOf = (run: LiveRun | undefined): readonly string[] | undefined =>
+  run?.sim.core.slots.map((slot) => slot.name);
 
-async function look({ condition }: Breakpoint, run: LiveRun, actors: readonly number[] | undefined): Promise<boolean> {
+async function look(
+  { condition }: Breakpoint,
+  run: LiveRun,
+  actors: readonly number[] | undefined,
+): Promise<boolean> {
   condition.played(actors);
   for (;;) {
     const found = condition.look(run.sim);
     if (found.type === 'value') return found.holds;
-    for (const question of found.questions) condition.answer(question, await run.ask(question.actor, question.inspection));
+    for (const question of found.questions)
+      condition.answer(question, await run.ask(question.actor, question.inspection));
   }
 }
 

@@ -10,7 +10,8 @@ describe('playback', () => {
     const playback = new Playback(() => wall);
     const pictures = (millis: number): number => {
       let due = 0;
-      for (const end = wall + millis * MILLI; wall < end; wall += 10 * MILLI) if (playback.isPictureDue()) due++;
+      for (const end = wall + millis * MILLI; wall < end; wall += 10 * MILLI)
+        if (playback.isPictureDue()) due++;
       return due;
     };
     expect(pictures(1000)).toBe(100);

@@ -87,7 +87,11 @@ export class Playback {
   isPictureDue(): boolean {
     if (this.#pace.type !== 'fastest' && !this.reducesMotion) return true;
     const wall = this.#now();
-    if (wall - this.#pictureAt < (this.reducesMotion ? REDUCED_MOTION_MILLIS * 1000 : PICTURE_MICROS)) return false;
+    if (
+      wall - this.#pictureAt <
+      (this.reducesMotion ? REDUCED_MOTION_MILLIS * 1000 : PICTURE_MICROS)
+    )
+      return false;
     this.#pictureAt = wall;
     return true;
   }
@@ -167,7 +171,14 @@ const FOLLOWED_RATE_MAX = 20;
 
 function sceneOf(run: LiveRun): Scene {
   if (loadRate(run.sim.core) > FOLLOWED_RATE_MAX)
-    return { now: run.playhead, followed: [], leaderless: false, waiting: false, awaitedUntil: undefined, callOpenedAt: undefined };
+    return {
+      now: run.playhead,
+      followed: [],
+      leaderless: false,
+      waiting: false,
+      awaitedUntil: undefined,
+      callOpenedAt: undefined,
+    };
   return {
     now: run.playhead,
     followed: run.flights.look().followed,
@@ -185,7 +196,11 @@ function sceneOf(run: LiveRun): Scene {
 const STATE_MICROS_MAX = 2_000_000;
 
 /** Plays as far as one step of a size goes. */
-export async function playStep(run: LiveRun, size: StepSize, stops: Stops = async () => false): Promise<void> {
+export async function playStep(
+  run: LiveRun,
+  size: StepSize,
+  stops: Stops = async () => false,
+): Promise<void> {
   const limit = run.playhead + (size === 'state' ? STATE_MICROS_MAX : STEP_MICROS_MAX);
   const isDone = stepCondition(run, size);
   for (let n = 0; n < SIM_STEPS_MAX; n++) {
@@ -202,13 +217,16 @@ export async function playStep(run: LiveRun, size: StepSize, stops: Stops = asyn
 function statesOf(run: LiveRun): string {
   const { slots, links } = run.sim.core;
   const members = slots.map(({ life, status }) =>
-    status === undefined ? life : [life, status.role, status.term, status.vote, status.lead, status.commit].join('/'),
+    status === undefined
+      ? life
+      : [life, status.role, status.term, status.vote, status.lead, status.commit].join('/'),
   );
   return [...members, links.sides.map((side) => side.join(',')).join('|')].join(' ');
 }
 
 /** The messages that the stage draws one by one, heartbeats too: a calm cluster has nothing else to step to. */
-const drawnMessages = (run: LiveRun): ReadonlySet<number> => new Set(run.flights.look().messages.map((message) => message.id));
+const drawnMessages = (run: LiveRun): ReadonlySet<number> =>
+  new Set(run.flights.look().messages.map((message) => message.id));
 
 /** Says after each instant whether the step is over. */
 function stepCondition(run: LiveRun, size: StepSize): () => boolean {

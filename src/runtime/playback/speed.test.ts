@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Followed } from '#runtime/frame/flight-view.ts';
-import { AdaptiveSpeed, FLIGHT_WALL_MICROS, fixedRate, type Scene } from '#runtime/playback/speed.ts';
+import {
+  AdaptiveSpeed,
+  FLIGHT_WALL_MICROS,
+  fixedRate,
+  type Scene,
+} from '#runtime/playback/speed.ts';
 
 /** A message that is in flight during [from, to) of virtual time. */
 interface Trip {
@@ -23,13 +28,23 @@ interface Script {
  * Plays a script as the conductor does, changing rate at each start and end of a trip; gives wall µs in all and of each
  * trip.
  */
-function play({ until, trips = [], waiting = false, awaitedUntil, leaderlessUntil = 0, callUntil = 0, newcomer = false }: Script): {
+function play({
+  until,
+  trips = [],
+  waiting = false,
+  awaitedUntil,
+  leaderlessUntil = 0,
+  callUntil = 0,
+  newcomer = false,
+}: Script): {
   readonly wall: number;
   readonly tripWall: readonly number[];
 } {
   const pace = new AdaptiveSpeed();
   if (newcomer) pace.welcome();
-  const points = [...new Set([...trips.flatMap((t) => [t.from, t.to]), leaderlessUntil, callUntil, until])]
+  const points = [
+    ...new Set([...trips.flatMap((t) => [t.from, t.to]), leaderlessUntil, callUntil, until]),
+  ]
     .filter((p) => p <= until)
     .sort((a, b) => a - b);
   let wall = 0;
@@ -38,7 +53,9 @@ function play({ until, trips = [], waiting = false, awaitedUntil, leaderlessUnti
   const tripWall: number[] = [];
   for (const point of points) {
     while (now < point) {
-      const followed: Followed[] = trips.flatMap((t, id) => (t.from <= now && now < t.to ? [{ id, endsAt: t.to }] : []));
+      const followed: Followed[] = trips.flatMap((t, id) =>
+        t.from <= now && now < t.to ? [{ id, endsAt: t.to }] : [],
+      );
       for (const { id } of followed) if (!startedAt.has(id)) startedAt.set(id, wall);
       const scene: Scene = {
         now,
@@ -68,12 +85,14 @@ const leg = (at: number): readonly Trip[] => [
   { from: at, to: at + 2000 },
   { from: at, to: at + 8000 },
 ];
-const legs = (at: number, count: number): readonly Trip[] => Array.from({ length: count }, (_, i) => leg(at + i * 10_000)).flat();
+const legs = (at: number, count: number): readonly Trip[] =>
+  Array.from({ length: count }, (_, i) => leg(at + i * 10_000)).flat();
 
 describe('adaptive pace', () => {
   it('keeps every followed message at least 250 ms in flight', () => {
     const trips: Trip[] = [];
-    for (let i = 0; i < 40; i++) trips.push({ from: i * 3000, to: i * 3000 + 1000 + ((i * 7919) % 9000) });
+    for (let i = 0; i < 40; i++)
+      trips.push({ from: i * 3000, to: i * 3000 + 1000 + ((i * 7919) % 9000) });
     const { tripWall } = play({ until: 2 * SECOND, trips, waiting: true });
     expect(tripWall).toHaveLength(trips.length);
     for (const wall of tripWall) expect(wall).toBeGreaterThanOrEqual(FLIGHT_WALL_MICROS * 0.999);
@@ -85,14 +104,25 @@ describe('adaptive pace', () => {
   });
 
   it('shows the first leader within 8 s, also after one split vote with the longest timeouts', () => {
-    const once = play({ until: 1.95 * SECOND, trips: legs(1.9 * SECOND, 4), leaderlessUntil: 2 * SECOND });
+    const once = play({
+      until: 1.95 * SECOND,
+      trips: legs(1.9 * SECOND, 4),
+      leaderlessUntil: 2 * SECOND,
+    });
     expect(once.wall).toBeLessThan(5 * SECOND);
-    const twice = play({ until: 3.9 * SECOND, trips: [...legs(1.9 * SECOND, 3), ...legs(3.8 * SECOND, 4)], leaderlessUntil: 4 * SECOND });
+    const twice = play({
+      until: 3.9 * SECOND,
+      trips: [...legs(1.9 * SECOND, 3), ...legs(3.8 * SECOND, 4)],
+      leaderlessUntil: 4 * SECOND,
+    });
     expect(twice.wall).toBeLessThan(8 * SECOND);
   });
 
   it('shows a new leader within 6 s of a kill', () => {
-    expect(play({ until: 1.95 * SECOND, trips: legs(1.9 * SECOND, 4), leaderlessUntil: 2 * SECOND }).wall).toBeLessThan(6 * SECOND);
+    expect(
+      play({ until: 1.95 * SECOND, trips: legs(1.9 * SECOND, 4), leaderlessUntil: 2 * SECOND })
+        .wall,
+    ).toBeLessThan(6 * SECOND);
   });
 
   it('brings a client timeout of 5 to 7 virtual seconds within 5 s', () => {
@@ -103,20 +133,35 @@ describe('adaptive pace', () => {
         { from: 2 * SECOND, to: 2 * SECOND + 4000 },
         { from: 3.5 * SECOND, to: 3.5 * SECOND + 4000 },
       ];
-      expect(play({ until: timeout * SECOND, trips, waiting: true, awaitedUntil: timeout * SECOND }).wall).toBeLessThan(5 * SECOND);
+      expect(
+        play({ until: timeout * SECOND, trips, waiting: true, awaitedUntil: timeout * SECOND })
+          .wall,
+      ).toBeLessThan(5 * SECOND);
       expect(play({ until: timeout * SECOND, trips, waiting: true }).wall).toBeLessThan(5 * SECOND);
     }
   });
 
   it('brings the end of a lease of a minute within 5 s', () => {
-    expect(play({ until: 60 * SECOND, waiting: true, awaitedUntil: 60 * SECOND }).wall).toBeLessThan(5 * SECOND);
+    expect(
+      play({ until: 60 * SECOND, waiting: true, awaitedUntil: 60 * SECOND }).wall,
+    ).toBeLessThan(5 * SECOND);
   });
 
   it('shows a newcomer the first election so that each message can be read, and the next one as others see it', () => {
-    const first = play({ until: 1.95 * SECOND, trips: legs(1.9 * SECOND, 4), leaderlessUntil: 1.95 * SECOND, newcomer: true });
+    const first = play({
+      until: 1.95 * SECOND,
+      trips: legs(1.9 * SECOND, 4),
+      leaderlessUntil: 1.95 * SECOND,
+      newcomer: true,
+    });
     expect(Math.min(...first.tripWall)).toBeGreaterThan(0.85 * SECOND);
     expect(first.wall).toBeLessThan(10 * SECOND);
-    const later = play({ until: SECOND, trips: legs(0.5 * SECOND, 2), leaderlessUntil: 0.1 * SECOND, newcomer: true });
+    const later = play({
+      until: SECOND,
+      trips: legs(0.5 * SECOND, 2),
+      leaderlessUntil: 0.1 * SECOND,
+      newcomer: true,
+    });
     expect(Math.max(...later.tripWall)).toBeLessThan(0.6 * SECOND);
   });
 
@@ -125,7 +170,13 @@ describe('adaptive pace', () => {
     const put = play({ until: 40_000, trips, callUntil: 40_000, waiting: true, newcomer: true });
     expect(put.wall).toBeGreaterThan(3.5 * SECOND);
     expect(put.wall).toBeLessThan(7 * SECOND);
-    const next = play({ until: 80_000, trips: legs(50_000, 2), callUntil: 40_000, waiting: true, newcomer: true });
+    const next = play({
+      until: 80_000,
+      trips: legs(50_000, 2),
+      callUntil: 40_000,
+      waiting: true,
+      newcomer: true,
+    });
     expect(Math.max(...next.tripWall)).toBeLessThan(0.6 * SECOND);
   });
 

@@ -83,7 +83,10 @@ export class AdaptiveSpeed {
     if (scene.callOpenedAt !== undefined && scene.now - scene.callOpenedAt < REQUEST_MICROS)
       rate = Math.min(rate, first ? FIRST_REQUEST_RATE : REQUEST_RATE);
     if (scene.followed.length > 0)
-      rate = Math.min(rate, this.#followRate(scene, wall, first ? FIRST_FLIGHT_WALL_MICROS : FLIGHT_WALL_MICROS));
+      rate = Math.min(
+        rate,
+        this.#followRate(scene, wall, first ? FIRST_FLIGHT_WALL_MICROS : FLIGHT_WALL_MICROS),
+      );
     return Math.min(RATE_MAX, Math.max(RATE_MIN, rate));
   }
 
@@ -98,7 +101,8 @@ export class AdaptiveSpeed {
   #isFirst({ leaderless, callOpenedAt }: Scene): boolean {
     const { election, request } = this.#first;
     if (!leaderless && this.#leaderlessSeen) this.#first = { ...this.#first, election: false };
-    if (callOpenedAt === undefined && this.#callSeen) this.#first = { ...this.#first, request: false };
+    if (callOpenedAt === undefined && this.#callSeen)
+      this.#first = { ...this.#first, request: false };
     this.#leaderlessSeen = leaderless;
     this.#callSeen = callOpenedAt !== undefined;
     return (election && leaderless) || (request && callOpenedAt !== undefined);
@@ -108,7 +112,8 @@ export class AdaptiveSpeed {
     const seenAt = new Map<number, number>();
     for (const { id } of scene.followed) seenAt.set(id, this.#seenAt.get(id) ?? wall);
     this.#seenAt = seenAt;
-    this.#waitingSince = scene.waiting || scene.awaitedUntil !== undefined ? (this.#waitingSince ?? wall) : undefined;
+    this.#waitingSince =
+      scene.waiting || scene.awaitedUntil !== undefined ? (this.#waitingSince ?? wall) : undefined;
     this.#leaderlessSince = scene.leaderless ? (this.#leaderlessSince ?? wall) : undefined;
   }
 

@@ -7,7 +7,9 @@ import type { Method } from '#etcd/api/rpc.ts';
 import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-const PATHS: ReadonlyMap<string, string> = new Map(Array.from(GATEWAY_ROUTES, ([path, method]) => [method.path, `/v3${path}`]));
+const PATHS: ReadonlyMap<string, string> = new Map(
+  Array.from(GATEWAY_ROUTES, ([path, method]) => [method.path, `/v3${path}`]),
+);
 
 /** Where the gateway has a method, by its gRPC path. */
 export const gatewayPathOf = (method: string): string | undefined => PATHS.get(method);
@@ -31,14 +33,24 @@ export async function callMember<Request extends object, Response>(
   method: Method<Request, Response>,
   request: Partial<Request> = {},
 ): Promise<{ readonly trouble: GatewayTrouble } | { readonly answer: Response }> {
-  const given = await reader.ask(member, gatewayPathOf(method.path) ?? '', toJson(method, method.request.create(request)));
+  const given = await reader.ask(
+    member,
+    gatewayPathOf(method.path) ?? '',
+    toJson(method, method.request.create(request)),
+  );
   if (given.type === 'trouble') return { trouble: given };
   const answer = fromJson(method, given.text);
-  return answer === undefined ? { trouble: { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' } } : { answer };
+  return answer === undefined
+    ? { trouble: { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' } }
+    : { answer };
 }
 
 /** The fields common to all answers to the data views. */
 export const answered = (
   member: string,
   trouble?: GatewayTrouble,
-): { readonly at: number; readonly member: string; readonly error: string | undefined } => ({ at: 0, member, error: trouble?.detail });
+): { readonly at: number; readonly member: string; readonly error: string | undefined } => ({
+  at: 0,
+  member,
+  error: trouble?.detail,
+});

@@ -11,10 +11,24 @@ import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 /** Values per request. Reading stops once the copy is full, so at most this many are read in vain. */
 const BATCH = 20;
 
-const failed = ({ detail }: GatewayTrouble): CopyAnswer => ({ text: '', copied: 0, count: 0, error: detail });
+const failed = ({ detail }: GatewayTrouble): CopyAnswer => ({
+  text: '',
+  copied: 0,
+  count: 0,
+  error: detail,
+});
 
-export async function copyKeys(reader: RealClusterReader, { member, prefix }: CopyQuery): Promise<CopyAnswer> {
-  const wanted = { member, ...prefixRange(prefix), revision: 0, limit: COPY_KEYS_MAX, keysOnly: true };
+export async function copyKeys(
+  reader: RealClusterReader,
+  { member, prefix }: CopyQuery,
+): Promise<CopyAnswer> {
+  const wanted = {
+    member,
+    ...prefixRange(prefix),
+    revision: 0,
+    limit: COPY_KEYS_MAX,
+    keysOnly: true,
+  };
   const { result: listed } = await readPermittedRange(reader, wanted);
   if ('trouble' in listed) return failed(listed.trouble);
   const { revision } = listed.header;
@@ -23,7 +37,13 @@ export async function copyKeys(reader: RealClusterReader, { member, prefix }: Co
     const batch = listed.kvs.slice(keys.length, keys.length + BATCH);
     const [first, last] = [batch[0], batch.at(-1)];
     if (first === undefined || last === undefined) break;
-    const { result } = await readPermittedRange(reader, { member, key: first.key, rangeEnd: keyAfter(last.key), revision, limit: BATCH });
+    const { result } = await readPermittedRange(reader, {
+      member,
+      key: first.key,
+      rangeEnd: keyAfter(last.key),
+      revision,
+      limit: BATCH,
+    });
     if ('trouble' in result) return failed(result.trouble);
     if (result.kvs.length === 0) break;
     keys.push(...result.kvs);

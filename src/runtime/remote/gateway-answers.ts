@@ -51,7 +51,15 @@ export const statusAnswer = v.object({
 
 export const membersAnswer = v.object({
   members: v.optional(
-    v.array(v.object({ ID: hex, name: text, peerURLs: texts, clientURLs: texts, isLearner: v.optional(v.boolean(), false) })),
+    v.array(
+      v.object({
+        ID: hex,
+        name: text,
+        peerURLs: texts,
+        clientURLs: texts,
+        isLearner: v.optional(v.boolean(), false),
+      }),
+    ),
     [],
   ),
 });
@@ -60,7 +68,16 @@ export const rangeAnswer = v.object({
   header,
   count,
   kvs: v.optional(
-    v.array(v.object({ key: bytes, value: bytes, create_revision: count, mod_revision: count, version: count, lease: hex })),
+    v.array(
+      v.object({
+        key: bytes,
+        value: bytes,
+        create_revision: count,
+        mod_revision: count,
+        version: count,
+        lease: hex,
+      }),
+    ),
     [],
   ),
 });
@@ -68,7 +85,10 @@ export const rangeAnswer = v.object({
 export const authenticateAnswer = v.object({ token: v.string() });
 
 /** Undefined if the text does not match the schema. */
-export function readAnswer<T extends v.GenericSchema>(schema: T, given: string): v.InferOutput<T> | undefined {
+export function readAnswer<T extends v.GenericSchema>(
+  schema: T,
+  given: string,
+): v.InferOutput<T> | undefined {
   try {
     const read = v.safeParse(schema, JSON.parse(given));
     return read.success ? read.output : undefined;

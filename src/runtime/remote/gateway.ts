@@ -6,7 +6,12 @@ import type { RemoteFailure } from '#protocol/remote.ts';
 export type GatewayAnswer =
   | { readonly type: 'ok'; readonly text: string }
   /** `code`: gRPC's, where the endpoint said one. */
-  | { readonly type: 'trouble'; readonly kind: RemoteFailure; readonly detail: string; readonly code?: number };
+  | {
+      readonly type: 'trouble';
+      readonly kind: RemoteFailure;
+      readonly detail: string;
+      readonly code?: number;
+    };
 
 /** A failed request. */
 export type GatewayTrouble = Extract<GatewayAnswer, { readonly type: 'trouble' }>;
@@ -44,7 +49,11 @@ export class ResponseBuffer {
     this.text += part;
     if (this.text.length > ANSWER_BYTES_MAX) return true;
     if (this.#until === undefined) return false;
-    for (let end = this.text.indexOf('\n', this.#read); end !== -1; end = this.text.indexOf('\n', this.#read)) {
+    for (
+      let end = this.text.indexOf('\n', this.#read);
+      end !== -1;
+      end = this.text.indexOf('\n', this.#read)
+    ) {
       const line = this.text.slice(this.#read, end);
       this.#read = end + 1;
       if (this.#until(line)) return true;
@@ -58,12 +67,21 @@ export class ResponseBuffer {
   }
 }
 
-export const TOO_LARGE: GatewayTrouble = { type: 'trouble', kind: 'too-large', detail: `more than ${ANSWER_BYTES_MAX} bytes` };
+export const TOO_LARGE: GatewayTrouble = {
+  type: 'trouble',
+  kind: 'too-large',
+  detail: `more than ${ANSWER_BYTES_MAX} bytes`,
+};
 
-export const timedOut = (millis: number): GatewayTrouble => ({ type: 'trouble', kind: 'silent', detail: `no answer in ${millis} ms` });
+export const timedOut = (millis: number): GatewayTrouble => ({
+  type: 'trouble',
+  kind: 'silent',
+  detail: `no answer in ${millis} ms`,
+});
 
 /** Whether a request failed with this error of etcd. */
-export const isError = (answer: GatewayAnswer, { message }: ApiError): boolean => answer.type === 'trouble' && answer.detail === message;
+export const isError = (answer: GatewayAnswer, { message }: ApiError): boolean =>
+  answer.type === 'trouble' && answer.detail === message;
 
 /** Limits how much of an unknown error page is quoted. */
 const EXCERPT_LENGTH = 200;
@@ -74,8 +92,11 @@ function refusalIn(text: string): { readonly detail: string; readonly code?: num
     const said: unknown = JSON.parse(text);
     if (typeof said !== 'object' || said === null) return undefined;
     const code = 'code' in said && typeof said.code === 'number' ? { code: said.code } : {};
-    if ('message' in said && typeof said.message === 'string') return { detail: said.message, ...code };
-    return 'error' in said && typeof said.error === 'string' ? { detail: said.error, ...code } : undefined;
+    if ('message' in said && typeof said.message === 'string')
+      return { detail: said.message, ...code };
+    return 'error' in said && typeof said.error === 'string'
+      ? { detail: said.error, ...code }
+      : undefined;
   } catch {
     return undefined;
   }
@@ -84,13 +105,23 @@ function refusalIn(text: string): { readonly detail: string; readonly code?: num
 /** Classifies an HTTP response. */
 function answerOf(status: number, text: string): GatewayAnswer {
   if (status === 200) return { type: 'ok', text };
-  if (text.includes('HTTP request to an HTTPS server')) return { type: 'trouble', kind: 'wants-tls', detail: text.trim() };
-  if (text.startsWith('CommonName of client')) return { type: 'trouble', kind: 'common-name', detail: text.trim() };
+  if (text.includes('HTTP request to an HTTPS server'))
+    return { type: 'trouble', kind: 'wants-tls', detail: text.trim() };
+  if (text.startsWith('CommonName of client'))
+    return { type: 'trouble', kind: 'common-name', detail: text.trim() };
   const refusal = refusalIn(text);
   // 404 is either an etcd error (such as an unknown lease) or an unknown path.
-  if (refusal !== undefined && (status !== 404 || (refusal.code !== undefined && refusal.detail.startsWith('etcdserver'))))
+  if (
+    refusal !== undefined &&
+    (status !== 404 || (refusal.code !== undefined && refusal.detail.startsWith('etcdserver')))
+  )
     return { type: 'trouble', kind: 'said', ...refusal };
-  if (status < 400 || status === 404) return { type: 'trouble', kind: 'not-etcd', detail: `HTTP ${status}` };
+  if (status < 400 || status === 404)
+    return { type: 'trouble', kind: 'not-etcd', detail: `HTTP ${status}` };
   // etcd or a proxy may send any other status for many reasons, so quote the response instead of guessing.
-  return { type: 'trouble', kind: 'failed', detail: `HTTP ${status} ${text.slice(0, EXCERPT_LENGTH)}`.trim() };
+  return {
+    type: 'trouble',
+    kind: 'failed',
+    detail: `HTTP ${status} ${text.slice(0, EXCERPT_LENGTH)}`.trim(),
+  };
 }

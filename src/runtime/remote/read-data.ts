@@ -45,9 +45,22 @@ async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<
   const keysOnly = query.keysOnly === true || (limit > VALUES_MAX && query.rangeEnd.length > 0);
   const { result, readable } = await readPermittedRange(reader, { ...query, limit, keysOnly });
   const common = { type: 'range' as const, compactRevision: 0, readable };
-  if ('trouble' in result) return { ...common, revision: 0, count: 0, keys: [], ...answered(query.member, result.trouble) };
+  if ('trouble' in result)
+    return {
+      ...common,
+      revision: 0,
+      count: 0,
+      keys: [],
+      ...answered(query.member, result.trouble),
+    };
   const keys = result.kvs.map((kv) => ({ ...storedKey(kv), isValueOmitted: keysOnly }));
-  return { ...common, revision: result.header.revision, count: result.count, keys, ...answered(query.member) };
+  return {
+    ...common,
+    revision: result.header.revision,
+    count: result.count,
+    keys,
+    ...answered(query.member),
+  };
 }
 
 /**
@@ -61,10 +74,23 @@ async function readChanges(reader: RealClusterReader, query: ChangesQuery): Prom
   let revision = before === 0 ? 0 : before - 1;
   let current = 0;
   for (;;) {
-    const found = await readRangeOf(reader, { member, key, rangeEnd: new Uint8Array(0), revision, limit: 1 });
+    const found = await readRangeOf(reader, {
+      member,
+      key,
+      rangeEnd: new Uint8Array(0),
+      revision,
+      limit: 1,
+    });
     if ('trouble' in found) {
       if (found.trouble.detail.includes(ERRORS.Compacted.message)) break;
-      return { type: 'changes', revision: 0, compactRevision: 0, more: false, changes: [], ...answered(member, found.trouble) };
+      return {
+        type: 'changes',
+        revision: 0,
+        compactRevision: 0,
+        more: false,
+        changes: [],
+        ...answered(member, found.trouble),
+      };
     }
     current ||= found.header.revision;
     const [kv] = found.kvs;
@@ -78,15 +104,27 @@ async function readChanges(reader: RealClusterReader, query: ChangesQuery): Prom
     tombstone: false,
     before: versions[at + 1]?.value.slice(0, VALUE_BYTES_MAX),
   }));
-  return { type: 'changes', revision: current, compactRevision: 0, more: versions.length > wanted, changes, ...answered(member) };
+  return {
+    type: 'changes',
+    revision: current,
+    compactRevision: 0,
+    more: versions.length > wanted,
+    changes,
+    ...answered(member),
+  };
 }
 
-export function readData(reader: RealClusterReader, query: RealQuery): Promise<AnswerTo<RealQuery>> {
+export function readData(
+  reader: RealClusterReader,
+  query: RealQuery,
+): Promise<AnswerTo<RealQuery>> {
   switch (query.type) {
     case 'range':
       return readRange(reader, query);
     case 'changes':
-      return query.rangeEnd.length === 0 ? readChanges(reader, query) : readRevisions(reader, query);
+      return query.rangeEnd.length === 0
+        ? readChanges(reader, query)
+        : readRevisions(reader, query);
     case 'leases':
       return readLeases(reader, query);
     case 'watchers':

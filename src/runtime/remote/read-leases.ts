@@ -4,7 +4,12 @@
  */
 
 import { LeaseService } from '#etcd/api/rpc.ts';
-import { LEASE_KEYS_MAX, type LeaseRow, type LeasesAnswer, type LeasesQuery } from '#protocol/data/data.ts';
+import {
+  LEASE_KEYS_MAX,
+  type LeaseRow,
+  type LeasesAnswer,
+  type LeasesQuery,
+} from '#protocol/data/data.ts';
 import { answered, callMember } from '#runtime/remote/call.ts';
 import { isDenied, type Failed } from '#runtime/remote/readable-ranges.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
@@ -34,10 +39,22 @@ function longLists(reader: RealClusterReader, asked: number | undefined): LongLi
   return lists;
 }
 
-async function readLease(reader: RealClusterReader, member: string, ID: bigint, lists: LongLists): Promise<readonly LeaseRow[] | Failed> {
+async function readLease(
+  reader: RealClusterReader,
+  member: string,
+  ID: bigint,
+  lists: LongLists,
+): Promise<readonly LeaseRow[] | Failed> {
   let known = lists.keys.get(ID);
-  let response = await callMember(reader, member, LeaseService.LeaseTimeToLive, { ID, keys: known === undefined });
-  if (known === undefined && 'trouble' in response && (isDenied(response) || response.trouble.kind === 'too-large')) {
+  let response = await callMember(reader, member, LeaseService.LeaseTimeToLive, {
+    ID,
+    keys: known === undefined,
+  });
+  if (
+    known === undefined &&
+    'trouble' in response &&
+    (isDenied(response) || response.trouble.kind === 'too-large')
+  ) {
     known = { keys: [], keyCount: undefined };
     lists.keys.set(ID, known);
     response = await callMember(reader, member, LeaseService.LeaseTimeToLive, { ID });
@@ -47,18 +64,32 @@ async function readLease(reader: RealClusterReader, member: string, ID: bigint, 
   if (response.answer.TTL < 0n) return [];
   const { TTL, grantedTTL, keys } = response.answer;
   // Copies, so that the cache does not retain the whole response.
-  known ??= { keys: keys.slice(0, LEASE_KEYS_MAX).map((key) => Uint8Array.from(key)), keyCount: keys.length };
+  known ??= {
+    keys: keys.slice(0, LEASE_KEYS_MAX).map((key) => Uint8Array.from(key)),
+    keyCount: keys.length,
+  };
   if (keys.length > LEASE_KEYS_MAX) lists.keys.set(ID, known);
-  return [{ id: BigInt.asUintN(64, ID).toString(16), ttl: Number(grantedTTL), expiresAt: Number(TTL) * MICROS, ...known }];
+  return [
+    {
+      id: BigInt.asUintN(64, ID).toString(16),
+      ttl: Number(grantedTTL),
+      expiresAt: Number(TTL) * MICROS,
+      ...known,
+    },
+  ];
 }
 
 /** `expiresAt` is relative; the page adds its own clock. */
-export async function readLeases(reader: RealClusterReader, { member, offset = 0, asked }: LeasesQuery): Promise<LeasesAnswer> {
+export async function readLeases(
+  reader: RealClusterReader,
+  { member, offset = 0, asked }: LeasesQuery,
+): Promise<LeasesAnswer> {
   const lists = longLists(reader, asked);
   let { ids } = lists;
   if (ids === undefined) {
     const found = await callMember(reader, member, LeaseService.LeaseLeases);
-    if ('trouble' in found) return { type: 'leases', isPrimary: false, leases: [], ...answered(member, found.trouble) };
+    if ('trouble' in found)
+      return { type: 'leases', isPrimary: false, leases: [], ...answered(member, found.trouble) };
     // etcd orders them by expiry, which changes with every renewal.
     ids = found.answer.leases.map(({ ID }) => ID).toSorted((a, b) => (a < b ? -1 : 1));
     if (ids.length > RELISTED_MAX) lists.ids = ids;

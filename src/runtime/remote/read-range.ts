@@ -13,10 +13,17 @@ type Found = v.InferOutput<typeof rangeAnswer>;
 export type Kv = Found['kvs'][number];
 type Wanted = Omit<RangeQuery, 'type'>;
 
-const NOT_UNDERSTOOD: GatewayTrouble = { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' };
+const NOT_UNDERSTOOD: GatewayTrouble = {
+  type: 'trouble',
+  kind: 'not-etcd',
+  detail: 'its answer is none of etcd',
+};
 
 /** Sends one Range request. A limit of 0 only counts. */
-export async function readRangeOf(reader: RealClusterReader, wanted: Wanted): Promise<Found | Failed> {
+export async function readRangeOf(
+  reader: RealClusterReader,
+  wanted: Wanted,
+): Promise<Found | Failed> {
   const { member, key, rangeEnd, revision, limit, keysOnly = false } = wanted;
   const answer = await reader.ask(member, '/v3/kv/range', {
     key: base64(key),
@@ -35,7 +42,11 @@ export async function readRangeOf(reader: RealClusterReader, wanted: Wanted): Pr
 }
 
 /** Reads ordered ranges as if they were one, at one revision. */
-async function readParts(reader: RealClusterReader, wanted: Wanted, parts: readonly KeyRange[]): Promise<Found | Failed> {
+async function readParts(
+  reader: RealClusterReader,
+  wanted: Wanted,
+  parts: readonly KeyRange[],
+): Promise<Found | Failed> {
   let all: Found | undefined;
   for (const part of parts) {
     const { kvs = [], count = 0 } = all ?? {};
@@ -44,11 +55,20 @@ async function readParts(reader: RealClusterReader, wanted: Wanted, parts: reado
     const limit = count > kvs.length ? 0 : wanted.limit - kvs.length;
     const found = await readRangeOf(reader, { ...wanted, ...part, revision, limit });
     if ('trouble' in found) return found;
-    all = { header: all?.header ?? found.header, kvs: [...kvs, ...found.kvs], count: count + found.count };
+    all = {
+      header: all?.header ?? found.header,
+      kvs: [...kvs, ...found.kvs],
+      count: count + found.count,
+    };
   }
   return all ?? { trouble: NOT_UNDERSTOOD };
 }
 
 /** Reads the keys of a range that the user may read. */
-export const readPermittedRange = (reader: RealClusterReader, wanted: Wanted): ReturnType<typeof readPermitted<Found>> =>
-  readPermitted(reader, wanted.member, { key: wanted.key, rangeEnd: wanted.rangeEnd }, (parts) => readParts(reader, wanted, parts));
+export const readPermittedRange = (
+  reader: RealClusterReader,
+  wanted: Wanted,
+): ReturnType<typeof readPermitted<Found>> =>
+  readPermitted(reader, wanted.member, { key: wanted.key, rangeEnd: wanted.rangeEnd }, (parts) =>
+    readParts(reader, wanted, parts),
+  );

@@ -2,7 +2,13 @@
 
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
-import { VALUE_BYTES_MAX, type ChangesAnswer, type ChangesQuery, type KeyRange, type StoredChange } from '#protocol/data/data.ts';
+import {
+  VALUE_BYTES_MAX,
+  type ChangesAnswer,
+  type ChangesQuery,
+  type KeyRange,
+  type StoredChange,
+} from '#protocol/data/data.ts';
 import { answered, callMember, fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
@@ -20,25 +26,47 @@ function readLine(line: string): WatchResponse | undefined {
 type Watched = Pick<ChangesAnswer, 'changes' | 'compactRevision'>;
 type Revisions = Watched & Pick<ChangesAnswer, 'revision' | 'more'>;
 
-export async function readRevisions(reader: RealClusterReader, query: ChangesQuery): Promise<ChangesAnswer> {
+export async function readRevisions(
+  reader: RealClusterReader,
+  query: ChangesQuery,
+): Promise<ChangesAnswer> {
   const { member, key, rangeEnd } = query;
-  const { result } = await readPermitted(reader, member, { key, rangeEnd }, (parts) => readParts(reader, query, parts));
+  const { result } = await readPermitted(reader, member, { key, rangeEnd }, (parts) =>
+    readParts(reader, query, parts),
+  );
   if ('trouble' in result)
-    return { type: 'changes', revision: 0, compactRevision: 0, more: false, changes: [], ...answered(member, result.trouble) };
+    return {
+      type: 'changes',
+      revision: 0,
+      compactRevision: 0,
+      more: false,
+      changes: [],
+      ...answered(member, result.trouble),
+    };
   return { type: 'changes', ...result, ...answered(member) };
 }
 
-async function readParts(reader: RealClusterReader, query: ChangesQuery, parts: readonly KeyRange[]): Promise<Revisions | Failed> {
+async function readParts(
+  reader: RealClusterReader,
+  query: ChangesQuery,
+  parts: readonly KeyRange[],
+): Promise<Revisions | Failed> {
   const { member, before, from = 0 } = query;
   const limit = Math.max(1, query.limit);
-  const now = await callMember(reader, member, KVService.Range, { key: parts[0]?.key ?? query.key, countOnly: true, serializable: true });
+  const now = await callMember(reader, member, KVService.Range, {
+    key: parts[0]?.key ?? query.key,
+    countOnly: true,
+    serializable: true,
+  });
   if ('trouble' in now) return now;
   const revision = Number(now.answer.header?.revision ?? 0n);
   const last = before === 0 ? revision : Math.min(before - 1, revision);
   const first = Math.max(2, from, last - Math.min(REVISIONS_MAX, limit) + 1);
   const changes: StoredChange[] = [];
   let compactRevision = 0;
-  for (const found of await Promise.all(parts.map((part) => watched(reader, { member, ...part, first, last })))) {
+  for (const found of await Promise.all(
+    parts.map((part) => watched(reader, { member, ...part, first, last })),
+  )) {
     if ('trouble' in found)
       return found.trouble.kind === 'too-large' && first < last
         ? readParts(reader, { ...query, from: last - Math.floor((last - first) / 10) }, parts)
@@ -47,7 +75,12 @@ async function readParts(reader: RealClusterReader, query: ChangesQuery, parts: 
     compactRevision = Math.max(compactRevision, found.compactRevision);
   }
   const more = changes.length > limit || (compactRevision === 0 && first > 2);
-  return { revision, compactRevision, more, changes: changes.toSorted((a, b) => b.modRevision - a.modRevision).slice(0, limit) };
+  return {
+    revision,
+    compactRevision,
+    more,
+    changes: changes.toSorted((a, b) => b.modRevision - a.modRevision).slice(0, limit),
+  };
 }
 
 interface RevisionRange extends Pick<ChangesQuery, 'member' | 'key' | 'rangeEnd'> {
@@ -56,14 +89,29 @@ interface RevisionRange extends Pick<ChangesQuery, 'member' | 'key' | 'rangeEnd'
   readonly last: number;
 }
 
-async function watched(reader: RealClusterReader, { member, key, rangeEnd, first, last }: RevisionRange): Promise<Watched | Failed> {
+async function watched(
+  reader: RealClusterReader,
+  { member, key, rangeEnd, first, last }: RevisionRange,
+): Promise<Watched | Failed> {
   if (first > last) return { changes: [], compactRevision: 0 };
   const request = { key, rangeEnd, startRevision: BigInt(first), prevKv: true };
-  const create = { ...WatchService.Watch.request.create({}), requestUnion: { type: 'createRequest', value: request } };
-  const answer = await reader.listen(member, gatewayPathOf(WatchService.Watch.path) ?? '', toJson(WatchService.Watch, create), (line) => {
-    const response = readLine(line);
-    return response === undefined || response.canceled || response.events.some(({ kv }) => Number(kv?.modRevision ?? 0n) >= last);
-  });
+  const create = {
+    ...WatchService.Watch.request.create({}),
+    requestUnion: { type: 'createRequest', value: request },
+  };
+  const answer = await reader.listen(
+    member,
+    gatewayPathOf(WatchService.Watch.path) ?? '',
+    toJson(WatchService.Watch, create),
+    (line) => {
+      const response = readLine(line);
+      return (
+        response === undefined ||
+        response.canceled ||
+        response.events.some(({ kv }) => Number(kv?.modRevision ?? 0n) >= last)
+      );
+    },
+  );
   if (answer.type === 'trouble') return { trouble: answer };
   const lines = answer.text.split('\n').flatMap((line) => readLine(line) ?? []);
   const ended = lines.find(({ canceled }) => canceled);
@@ -72,7 +120,8 @@ async function watched(reader: RealClusterReader, { member, key, rangeEnd, first
     const rest = await watched(reader, { member, key, rangeEnd, first: compactRevision, last });
     return 'trouble' in rest ? rest : { ...rest, compactRevision };
   }
-  if (ended !== undefined) return { trouble: { type: 'trouble', kind: 'said', detail: ended.cancelReason } };
+  if (ended !== undefined)
+    return { trouble: { type: 'trouble', kind: 'said', detail: ended.cancelReason } };
   const changes = lines
     .flatMap(({ events }) => events)
     .flatMap(({ type, kv, prevKv }): readonly StoredChange[] => {

@@ -14,7 +14,10 @@ import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 const NAMES_MAX = 100;
 const KINDS = ['read', 'write', 'readwrite'] as const;
 
-export async function readUsers(reader: RealClusterReader, { member, offset = 0 }: AuthQuery): Promise<AuthAnswer> {
+export async function readUsers(
+  reader: RealClusterReader,
+  { member, offset = 0 }: AuthQuery,
+): Promise<AuthAnswer> {
   const failed = (trouble: GatewayTrouble): AuthAnswer => ({
     type: 'auth',
     enabled: false,
@@ -32,7 +35,10 @@ export async function readUsers(reader: RealClusterReader, { member, offset = 0 
   return {
     type: 'auth',
     enabled: await isEnabled(reader, member),
-    next: offset + NAMES_MAX < Math.max(users.answer.users.length, roles.answer.roles.length) ? offset + NAMES_MAX : undefined,
+    next:
+      offset + NAMES_MAX < Math.max(users.answer.users.length, roles.answer.roles.length)
+        ? offset + NAMES_MAX
+        : undefined,
     revision: 0,
     users: await Promise.all(
       users.answer.users.slice(offset, offset + NAMES_MAX).map(async (name) => {
@@ -48,7 +54,11 @@ export async function readUsers(reader: RealClusterReader, { member, offset = 0 
         const permissions = 'trouble' in response ? [] : response.answer.perm;
         return {
           name: role,
-          permissions: permissions.map(({ permType, key, rangeEnd }) => ({ kind: KINDS[permType], key, rangeEnd })),
+          permissions: permissions.map(({ permType, key, rangeEnd }) => ({
+            kind: KINDS[permType],
+            key,
+            rangeEnd,
+          })),
         };
       }),
     ),

@@ -16,10 +16,14 @@ export interface Failed {
   readonly trouble: GatewayTrouble;
 }
 
-const cache = new WeakMap<RealClusterReader, { readonly at: number; readonly ranges: Promise<Ranges> }>();
+const cache = new WeakMap<
+  RealClusterReader,
+  { readonly at: number; readonly ranges: Promise<Ranges> }
+>();
 
 const hasFailed = (result: object): result is Failed => 'trouble' in result;
-export const isDenied = (result: object): boolean => hasFailed(result) && result.trouble.detail.includes('permission denied');
+export const isDenied = (result: object): boolean =>
+  hasFailed(result) && result.trouble.detail.includes('permission denied');
 
 /** etcd lets every user read their own account and their own roles. */
 async function discover(reader: RealClusterReader, member: string): Promise<Ranges> {
@@ -30,7 +34,8 @@ async function discover(reader: RealClusterReader, member: string): Promise<Rang
   for (const role of user.answer.roles) {
     const found = await callMember(reader, member, AuthService.RoleGet, { role });
     if ('trouble' in found) return undefined;
-    for (const { permType, key, rangeEnd } of found.answer.perm) if (permType !== Permission_Type.WRITE) ranges.push({ key, rangeEnd });
+    for (const { permType, key, rangeEnd } of found.answer.perm)
+      if (permType !== Permission_Type.WRITE) ranges.push({ key, rangeEnd });
   }
   return ranges;
 }
@@ -56,7 +61,11 @@ export async function readPermitted<Result extends object>(
 ): Promise<{ readonly result: Result | Failed; readonly readable: Ranges }> {
   const whole = await read([wanted]);
   if (!isDenied(whole)) return { result: whole, readable: undefined };
-  const narrowed = async (): Promise<{ result: Result | Failed; readable: Ranges; isStale: boolean }> => {
+  const narrowed = async (): Promise<{
+    result: Result | Failed;
+    readable: Ranges;
+    isStale: boolean;
+  }> => {
     const readable = await readableRanges(reader, member);
     const parts = intersectRanges(wanted, readable ?? []);
     const result = parts.length === 0 ? whole : await read(parts);

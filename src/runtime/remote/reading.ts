@@ -1,7 +1,14 @@
 /** The read-only methods. Without `--write` all others are refused. */
 
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
-import { AuthService, ClusterService, KVService, LeaseService, MaintenanceService, WatchService } from '#etcd/api/rpc.ts';
+import {
+  AuthService,
+  ClusterService,
+  KVService,
+  LeaseService,
+  MaintenanceService,
+  WatchService,
+} from '#etcd/api/rpc.ts';
 
 const READING: ReadonlySet<string> = new Set(
   [

@@ -16,13 +16,21 @@ const REQUEST_TIMEOUT_MILLIS = 15_000;
 const STREAM_TIMEOUT_MILLIS = 3000;
 /** How long a poll waits for an endpoint that timed out last time, so that it does not hold up the others. */
 const GRACE_MILLIS = 250;
-const NEVER_REACHED: GatewayTrouble = { type: 'trouble', kind: 'silent', detail: 'this member was never reached' };
+const NEVER_REACHED: GatewayTrouble = {
+  type: 'trouble',
+  kind: 'silent',
+  detail: 'this member was never reached',
+};
 const QUOTA = /^etcd_server_quota_backend_bytes (\S+)$/m;
 const VERSION = /"etcdserver":\s*"([^"]+)"/;
 /** 3.4: major and minor number. */
 const FIRST_VERSION = 304;
 const ALARM = /memberID:(\d+) alarm:(\w+)/;
-const NOT_ETCD: GatewayTrouble = { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' };
+const NOT_ETCD: GatewayTrouble = {
+  type: 'trouble',
+  kind: 'not-etcd',
+  detail: 'its answer is none of etcd',
+};
 
 type Status = v.InferOutput<typeof statusAnswer>;
 type Member = v.InferOutput<typeof membersAnswer>['members'][number];
@@ -48,7 +56,13 @@ export class RealClusterReader {
    * @param mayWrite allows requests that change the cluster
    * @param commonName of the client certificate
    */
-  constructor(urls: readonly string[], ask: AskGateway, user?: User, mayWrite = false, commonName?: string) {
+  constructor(
+    urls: readonly string[],
+    ask: AskGateway,
+    user?: User,
+    mayWrite = false,
+    commonName?: string,
+  ) {
     this.userName = user?.name ?? commonName;
     this.#urls = urls;
     this.#session = new Session(ask, user, mayWrite);
@@ -67,7 +81,11 @@ export class RealClusterReader {
         : {
             url: one.url,
             status: undefined,
-            trouble: { type: 'trouble', kind: 'other-cluster', detail: one.status.header.cluster_id },
+            trouble: {
+              type: 'trouble',
+              kind: 'other-cluster',
+              detail: one.status.header.cluster_id,
+            },
           },
     );
     for (const { url, status } of all) {
@@ -76,7 +94,11 @@ export class RealClusterReader {
     }
     const answering = seen
       .filter((one) => one.status !== undefined)
-      .toSorted((a, b) => Number(a.status.isLearner) - Number(b.status.isLearner) || b.status.raftAppliedIndex - a.status.raftAppliedIndex);
+      .toSorted(
+        (a, b) =>
+          Number(a.status.isLearner) - Number(b.status.isLearner) ||
+          b.status.raftAppliedIndex - a.status.raftAppliedIndex,
+      );
     const [{ listed, error }, signInTroubles] = await Promise.all([
       this.#listMembers(first, answering),
       Promise.all(seen.map((one) => this.#checkSignIn(one))),
@@ -87,12 +109,16 @@ export class RealClusterReader {
       const trouble = one.status === undefined ? one.trouble : signInTroubles[at];
       return {
         url: one.url,
-        id: this.#ids.get(one.url) ?? members.find(({ endpoints: urls }) => urls.includes(one.url))?.id ?? '',
+        id:
+          this.#ids.get(one.url) ??
+          members.find(({ endpoints: urls }) => urls.includes(one.url))?.id ??
+          '',
         trouble: trouble === undefined ? undefined : { kind: trouble.kind, detail: trouble.detail },
       };
     });
     const isSignInBlocked =
-      answering.length > 0 && answering.every(({ url, status }) => status.leader === '' && this.#session.needsSignIn(url));
+      answering.length > 0 &&
+      answering.every(({ url, status }) => status.leader === '' && this.#session.needsSignIn(url));
     return {
       mayWrite: this.mayWrite,
       id: first,
@@ -106,28 +132,48 @@ export class RealClusterReader {
   /** Asks the member of this id through one of its endpoints. */
   async ask(id: string, path: string, body: unknown): Promise<GatewayAnswer> {
     const url = this.#urlOf(id);
-    return url === undefined ? NEVER_REACHED : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
+    return url === undefined
+      ? NEVER_REACHED
+      : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
   }
 
   /** Reads a stream from the member of this id until `until` holds or the timeout passes. */
-  async listen(id: string, path: string, body: unknown, until: (line: string) => boolean): Promise<GatewayAnswer> {
+  async listen(
+    id: string,
+    path: string,
+    body: unknown,
+    until: (line: string) => boolean,
+  ): Promise<GatewayAnswer> {
     const url = this.#urlOf(id);
-    return url === undefined ? NEVER_REACHED : this.#session.ask(url, path, body, STREAM_TIMEOUT_MILLIS, until);
+    return url === undefined
+      ? NEVER_REACHED
+      : this.#session.ask(url, path, body, STREAM_TIMEOUT_MILLIS, until);
   }
 
   /** Asks an endpoint by the address that etcdctl has for it: `host:port`, or whole. Undefined if it was not given. */
   askAt(address: string, path: string, body: unknown): Promise<GatewayAnswer> | undefined {
-    const url = this.#urls.find((one) => one === address) ?? this.#urls.find((one) => isSameEndpoint(one, address));
-    return url === undefined ? undefined : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
+    const url =
+      this.#urls.find((one) => one === address) ??
+      this.#urls.find((one) => isSameEndpoint(one, address));
+    return url === undefined
+      ? undefined
+      : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
   }
 
   /** Returns the metrics by member id. Endpoints that failed the last poll are skipped, so that they cause no delay. */
   async metrics(): Promise<ReadonlyMap<string, string>> {
-    const reachable = Array.from(this.#ids).filter(([url]) => this.#lastSeen.get(url)?.status !== undefined);
-    const all = await Promise.all(
-      reachable.map(async ([url, id]) => [id, await this.#session.ask(url, '/metrics', undefined, STATUS_TIMEOUT_MILLIS)] as const),
+    const reachable = Array.from(this.#ids).filter(
+      ([url]) => this.#lastSeen.get(url)?.status !== undefined,
     );
-    return new Map(all.flatMap(([id, answer]) => (answer.type === 'ok' ? [[id, answer.text] as const] : [])));
+    const all = await Promise.all(
+      reachable.map(
+        async ([url, id]) =>
+          [id, await this.#session.ask(url, '/metrics', undefined, STATUS_TIMEOUT_MILLIS)] as const,
+      ),
+    );
+    return new Map(
+      all.flatMap(([id, answer]) => (answer.type === 'ok' ? [[id, answer.text] as const] : [])),
+    );
   }
 
   /** Returns an endpoint of a member, preferring one that answered the last poll. */
@@ -143,17 +189,32 @@ export class RealClusterReader {
       if (seen.status === undefined) this.#quotas.delete(url);
       return seen;
     });
-    if (last === undefined || last.status !== undefined || last.trouble.kind !== 'silent') return next;
-    return Promise.race([next, new Promise<Seen>((resolve) => void setTimeout(() => resolve(last), GRACE_MILLIS))]);
+    if (last === undefined || last.status !== undefined || last.trouble.kind !== 'silent')
+      return next;
+    return Promise.race([
+      next,
+      new Promise<Seen>((resolve) => void setTimeout(() => resolve(last), GRACE_MILLIS)),
+    ]);
   }
 
   async #statusOf(url: string): Promise<Seen> {
-    const answer = await this.#session.ask(url, '/v3/maintenance/status', {}, STATUS_TIMEOUT_MILLIS);
-    if (answer.type === 'trouble') return { url, status: undefined, trouble: await this.#diagnose(url, answer) };
+    const answer = await this.#session.ask(
+      url,
+      '/v3/maintenance/status',
+      {},
+      STATUS_TIMEOUT_MILLIS,
+    );
+    if (answer.type === 'trouble')
+      return { url, status: undefined, trouble: await this.#diagnose(url, answer) };
     const status = readAnswer(statusAnswer, answer.text);
-    if (status === undefined || status.header.member_id === '') return { url, status: undefined, trouble: NOT_ETCD };
+    if (status === undefined || status.header.member_id === '')
+      return { url, status: undefined, trouble: NOT_ETCD };
     if (!isTooOld(status.version)) return { url, status };
-    return { url, status: undefined, trouble: { type: 'trouble', kind: 'too-old', detail: status.version } };
+    return {
+      url,
+      status: undefined,
+      trouble: { type: 'trouble', kind: 'too-old', detail: status.version },
+    };
   }
 
   /** Refines a failed status request by checking whether the endpoint serves etcd's `/version`. */
@@ -171,7 +232,9 @@ export class RealClusterReader {
 
   /** Returns the error if signing in fails. Learners and members without a leader cannot sign anyone in. */
   async #checkSignIn({ url, status }: Seen): Promise<GatewayTrouble | undefined> {
-    return status === undefined || status.isLearner || status.leader === '' ? undefined : this.#session.checkSignIn(url);
+    return status === undefined || status.isLearner || status.leader === ''
+      ? undefined
+      : this.#session.checkSignIn(url);
   }
 
   async #readQuota(url: string): Promise<void> {
@@ -185,11 +248,20 @@ export class RealClusterReader {
    * Reads the member list from the first member that provides it. If none does, returns the last known list plus the
    * members that answer.
    */
-  async #listMembers(cluster: string, answering: readonly Answering[]): Promise<{ listed: readonly Member[]; error: string | undefined }> {
+  async #listMembers(
+    cluster: string,
+    answering: readonly Answering[],
+  ): Promise<{ listed: readonly Member[]; error: string | undefined }> {
     let error: string | undefined;
     for (const { url } of answering) {
-      const answer = await this.#session.ask(url, '/v3/cluster/member/list', {}, STATUS_TIMEOUT_MILLIS);
-      const members = answer.type === 'ok' ? readAnswer(membersAnswer, answer.text)?.members : undefined;
+      const answer = await this.#session.ask(
+        url,
+        '/v3/cluster/member/list',
+        {},
+        STATUS_TIMEOUT_MILLIS,
+      );
+      const members =
+        answer.type === 'ok' ? readAnswer(membersAnswer, answer.text)?.members : undefined;
       if (members !== undefined) {
         this.#listed = { cluster, members };
         return { listed: members, error: undefined };
@@ -197,7 +269,12 @@ export class RealClusterReader {
       error ??= (answer.type === 'trouble' ? answer : NOT_ETCD).detail;
     }
     const known = this.#listed?.cluster === cluster ? this.#listed.members : [];
-    const byId = new Map([...answering.map(({ status }) => unlisted(status)), ...known].map((member) => [member.ID, member]));
+    const byId = new Map(
+      [...answering.map(({ status }) => unlisted(status)), ...known].map((member) => [
+        member.ID,
+        member,
+      ]),
+    );
     return { listed: [...byId.values()], error };
   }
 
@@ -211,7 +288,9 @@ export class RealClusterReader {
     const known = listed.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
     const alarms = newest.status.errors.flatMap((line) => {
       const [, id, alarm] = ALARM.exec(line) ?? [];
-      return id === undefined || alarm === undefined ? [] : [{ id: BigInt(id).toString(16), alarm }];
+      return id === undefined || alarm === undefined
+        ? []
+        : [{ id: BigInt(id).toString(16), alarm }];
     });
     return known.map((member) => {
       const own = answering.find(({ status }) => status.header.member_id === member.ID);
@@ -224,7 +303,8 @@ export class RealClusterReader {
         status: own === undefined ? undefined : this.#statusView(own),
         endpoints: this.#urls.filter(
           (url) =>
-            (this.#ids.get(url) ?? '') === member.ID || (!this.#ids.has(url) && member.clientURLs.some((own) => isSameEndpoint(own, url))),
+            (this.#ids.get(url) ?? '') === member.ID ||
+            (!this.#ids.has(url) && member.clientURLs.some((own) => isSameEndpoint(own, url))),
         ),
         alarms: alarms.filter(({ id }) => id === member.ID).map(({ alarm }) => alarm),
       };

@@ -21,22 +21,35 @@ const OUTPUT_MAX = 16 * 1024 * 1024;
 const FAILED = 1;
 const HERE_DOCUMENT = /^([^\n]*) <<'EOF'\n(.*\n)EOF$/s;
 
-const failure = (text: string): LineAnswer => ({ printed: [{ stderr: true, text: `${text}\n` }], code: FAILED, changes: false });
+const failure = (text: string): LineAnswer => ({
+  printed: [{ stderr: true, text: `${text}\n` }],
+  code: FAILED,
+  changes: false,
+});
 
 /**
  * Runs a line to its end. One that changes the cluster runs if that is agreed to; else it stops before anything is sent
  * that does.
  */
-export function runLine(reader: RealClusterReader, { line, agreed }: LineQuery): Promise<LineAnswer> {
+export function runLine(
+  reader: RealClusterReader,
+  { line, agreed }: LineQuery,
+): Promise<LineAnswer> {
   const [, command = line, input = ''] = HERE_DOCUMENT.exec(line) ?? [];
   const read = lex(command);
   if (read.type === 'error') return Promise.resolve(failure(`etcd-playground: ${read.message}`));
   const words = read.tokens.flatMap((token) => (token.type === 'word' ? [token.text] : []));
   if (words.length < read.tokens.length || words[0] !== 'etcdctl')
-    return Promise.resolve(failure('etcd-playground: a real cluster is sent single commands of etcdctl'));
+    return Promise.resolve(
+      failure('etcd-playground: a real cluster is sent single commands of etcdctl'),
+    );
   // Bash would cut the word at the NUL and name a different key.
   if (words.some((word) => word.includes('\0')))
-    return Promise.resolve(failure('etcd-playground: an argument cannot contain a NUL byte. Use etcdctl txn, which accepts "\\x00".'));
+    return Promise.resolve(
+      failure(
+        'etcd-playground: an argument cannot contain a NUL byte. Use etcdctl txn, which accepts "\\x00".',
+      ),
+    );
   return new LineRun(reader, agreed).run(words, bytesOfText(input));
 }
 
@@ -61,7 +74,14 @@ class LineRun {
   run(argv: readonly string[], input: Bytes): Promise<LineAnswer> {
     return new Promise((resolve) => {
       this.#end = resolve;
-      const start = { argv, env: {}, now: simTime(0), epochMillis: Date.now(), columns: 0, profile: DEFAULT_PROFILE };
+      const start = {
+        argv,
+        env: {},
+        now: simTime(0),
+        epochMillis: Date.now(),
+        columns: 0,
+        profile: DEFAULT_PROFILE,
+      };
       this.#take(etcdctl.start(start));
       if (input.length > 0) this.#step({ type: 'stdin', data: input });
       this.#step({ type: 'stdin-end' });
@@ -70,7 +90,13 @@ class LineRun {
 
   #step(event: ProgramEvent): void {
     if (this.#isOver) return;
-    this.#take(etcdctl.step(this.#state, event, simTime(Math.round((performance.now() - this.#began) * 1000))));
+    this.#take(
+      etcdctl.step(
+        this.#state,
+        event,
+        simTime(Math.round((performance.now() - this.#began) * 1000)),
+      ),
+    );
   }
 
   #take({ state, effects }: ProgramStep): void {
@@ -91,7 +117,10 @@ class LineRun {
   }
 
   #fail(why: string): void {
-    this.#printed.push({ stderr: true, text: `etcd-playground: ${why}: use etcdctl in a terminal\n` });
+    this.#printed.push({
+      stderr: true,
+      text: `etcd-playground: ${why}: use etcdctl in a terminal\n`,
+    });
     this.#finish(FAILED);
   }
 
@@ -116,7 +145,12 @@ class LineRun {
         return this.#ask(effect.call, effect.endpoint, effect.method, effect.body);
       case 'send':
         // Only keep-alives send again.
-        return this.#ask(effect.call, this.#open.get(effect.call) ?? '', LeaseService.LeaseKeepAlive.path, effect.body);
+        return this.#ask(
+          effect.call,
+          this.#open.get(effect.call) ?? '',
+          LeaseService.LeaseKeepAlive.path,
+          effect.body,
+        );
       case 'cancel':
         this.#open.delete(effect.call);
         return;
@@ -136,21 +170,31 @@ class LineRun {
     const method = methodByPath(path);
     const route = gatewayPathOf(path);
     const isSupported =
-      method !== undefined && route !== undefined && (method.kind === 'unary' || path === LeaseService.LeaseKeepAlive.path);
+      method !== undefined &&
+      route !== undefined &&
+      (method.kind === 'unary' || path === LeaseService.LeaseKeepAlive.path);
     // A codec gives objects.
-    const asked = isSupported ? this.#reader.askAt(endpoint, route, toJson(method, method.request.decode(body) as object)) : undefined;
+    const asked = isSupported
+      ? this.#reader.askAt(endpoint, route, toJson(method, method.request.decode(body) as object))
+      : undefined;
     if (method === undefined || asked === undefined) {
-      const message = isSupported ? `${endpoint} is none of the addresses that were given` : `${path} is not carried to a real cluster`;
+      const message = isSupported
+        ? `${endpoint} is none of the addresses that were given`
+        : `${path} is not carried to a real cluster`;
       this.#receive(call, { type: 'end', code: Code.Unimplemented, message });
       return;
     }
     void asked.then((answer) => {
       if (answer.type === 'trouble') {
         const { kind, detail, code = Code.Unavailable } = answer;
-        this.#receive(call, kind === 'refused' ? { type: 'refused' } : { type: 'end', code, message: detail });
+        this.#receive(
+          call,
+          kind === 'refused' ? { type: 'refused' } : { type: 'end', code, message: detail },
+        );
         return;
       }
-      for (const message of messagesIn(method, answer.text)) this.#receive(call, { type: 'message', body: message });
+      for (const message of messagesIn(method, answer.text))
+        this.#receive(call, { type: 'message', body: message });
       if (method.kind === 'unary') this.#receive(call, { type: 'end', code: Code.OK, message: '' });
     });
   }

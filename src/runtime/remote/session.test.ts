@@ -7,9 +7,17 @@ async function tokensAfter(detail: string): Promise<(string | undefined)[]> {
   let issued = 0;
   const session = new Session(
     ({ path, token }) => {
-      if (path === '/v3/auth/authenticate') return Promise.resolve({ type: 'ok', text: JSON.stringify({ token: `token-${++issued}` }) });
+      if (path === '/v3/auth/authenticate')
+        return Promise.resolve({
+          type: 'ok',
+          text: JSON.stringify({ token: `token-${++issued}` }),
+        });
       sent.push(token);
-      return Promise.resolve(token === 'token-1' ? { type: 'trouble', kind: 'said', detail } : { type: 'ok', text: '{}' });
+      return Promise.resolve(
+        token === 'token-1'
+          ? { type: 'trouble', kind: 'said', detail }
+          : { type: 'ok', text: '{}' },
+      );
     },
     { name: 'root', password: 'p' },
     false,

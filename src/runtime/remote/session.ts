@@ -6,7 +6,13 @@
 import { Code, ERRORS } from '#etcd/api/errors.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { ClusterService, MaintenanceService } from '#etcd/api/rpc.ts';
-import { isError, type AskGateway, type GatewayAnswer, type GatewayQuestion, type GatewayTrouble } from '#runtime/remote/gateway.ts';
+import {
+  isError,
+  type AskGateway,
+  type GatewayAnswer,
+  type GatewayQuestion,
+  type GatewayTrouble,
+} from '#runtime/remote/gateway.ts';
 import { authenticateAnswer, readAnswer } from '#runtime/remote/gateway-answers.ts';
 import { isReadingPath } from '#runtime/remote/reading.ts';
 
@@ -21,13 +27,22 @@ const SIGN_IN_MILLIS = 5000;
 /** A simple token expires when it is idle or its member restarts. A JWT expires with any change to users or roles. */
 const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.UserEmpty, ERRORS.AuthOldRevision];
 /** Matched without the prefix, since etcd can also pass on the auth store's own errors. */
-const TOKEN_TEXTS = [...TOKEN_ERRORS.map(({ message }) => message.replace('etcdserver: ', '')), 'auth: revision in header is old'];
-const isTokenExpired = (detail: string): boolean => TOKEN_TEXTS.some((text) => detail.includes(text));
+const TOKEN_TEXTS = [
+  ...TOKEN_ERRORS.map(({ message }) => message.replace('etcdserver: ', '')),
+  'auth: revision in header is old',
+];
+const isTokenExpired = (detail: string): boolean =>
+  TOKEN_TEXTS.some((text) => detail.includes(text));
 /** Most etcd releases answer these without a token. They are tried that way first, since signing in needs a quorum. */
-const PUBLIC_METHODS: ReadonlySet<unknown> = new Set([MaintenanceService.Status, ClusterService.MemberList]);
+const PUBLIC_METHODS: ReadonlySet<unknown> = new Set([
+  MaintenanceService.Status,
+  ClusterService.MemberList,
+]);
 const needsUser = (answer: GatewayAnswer): boolean =>
   answer.type === 'trouble' &&
-  (isTokenExpired(answer.detail) || answer.code === Code.PermissionDenied || answer.code === Code.Unauthenticated);
+  (isTokenExpired(answer.detail) ||
+    answer.code === Code.PermissionDenied ||
+    answer.code === Code.Unauthenticated);
 
 type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayTrouble };
 
@@ -43,7 +58,10 @@ export class Session {
   readonly #ask: AskGateway;
   readonly #user: User | undefined;
   readonly mayWrite: boolean;
-  readonly #signedIn = new Map<string, { readonly at: number; readonly answer: Promise<SignedIn> }>();
+  readonly #signedIn = new Map<
+    string,
+    { readonly at: number; readonly answer: Promise<SignedIn> }
+  >();
   /** The endpoints whose last sign-in succeeded. */
   readonly #accepted = new Set<string>();
 
@@ -55,7 +73,13 @@ export class Session {
   }
 
   /** @param body of a POST; undefined: a GET */
-  async ask(url: string, path: string, body: unknown, millis: number, until?: GatewayQuestion['until']): Promise<GatewayAnswer> {
+  async ask(
+    url: string,
+    path: string,
+    body: unknown,
+    millis: number,
+    until?: GatewayQuestion['until'],
+  ): Promise<GatewayAnswer> {
     if (!this.mayWrite && body !== undefined && !isReadingPath(path)) return READS_ONLY;
     if (body === undefined || PUBLIC_METHODS.has(gatewayMethod(path))) {
       const anonymous = await this.#ask({ url, path, body, token: undefined, millis, until });
@@ -64,10 +88,13 @@ export class Session {
     const signedIn = await this.#signIn(url);
     if ('refused' in signedIn) return signedIn.refused;
     const answer = await this.#ask({ url, path, body, token: signedIn.token, millis, until });
-    if (this.#user === undefined || answer.type === 'ok' || !isTokenExpired(answer.detail)) return answer;
+    if (this.#user === undefined || answer.type === 'ok' || !isTokenExpired(answer.detail))
+      return answer;
     this.#signedIn.delete(url);
     const again = await this.#signIn(url);
-    return 'refused' in again ? again.refused : this.#ask({ url, path, body, token: again.token, millis, until });
+    return 'refused' in again
+      ? again.refused
+      : this.#ask({ url, path, body, token: again.token, millis, until });
   }
 
   /** Signs in unless that has been done. Returns the error if it fails. */
@@ -91,16 +118,28 @@ export class Session {
     void answer.then((found) => {
       if (!('refused' in found)) this.#accepted.add(url);
       // Network failures and a missing quorum are retried without delay.
-      else if (found.refused.kind !== 'said' || found.refused.code === Code.Unavailable) this.#signedIn.delete(url);
+      else if (found.refused.kind !== 'said' || found.refused.code === Code.Unavailable)
+        this.#signedIn.delete(url);
       else this.#signedIn.set(url, { at: performance.now(), answer });
     });
     return answer;
   }
 
   async #authenticate(url: string, user: User): Promise<SignedIn> {
-    const answer = await this.#ask({ url, path: '/v3/auth/authenticate', body: user, token: undefined, millis: SIGN_IN_MILLIS });
+    const answer = await this.#ask({
+      url,
+      path: '/v3/auth/authenticate',
+      body: user,
+      token: undefined,
+      millis: SIGN_IN_MILLIS,
+    });
     if (answer.type === 'ok') return { token: readAnswer(authenticateAnswer, answer.text)?.token };
     if (isError(answer, ERRORS.AuthNotEnabled)) return { token: undefined };
-    return { refused: answer.kind === 'silent' ? { ...answer, detail: `signing in, which needs a quorum: ${answer.detail}` } : answer };
+    return {
+      refused:
+        answer.kind === 'silent'
+          ? { ...answer, detail: `signing in, which needs a quorum: ${answer.detail}` }
+          : answer,
+    };
   }
 }

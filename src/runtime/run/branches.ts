@@ -68,7 +68,10 @@ const stateSchema = v.object({
     v.maxLength(BRANCHES_MAX + 1),
   ),
   bookmarks: v.optional(
-    v.pipe(v.array(v.object({ id: number, branch: number, at: number, name: v.string() })), v.maxLength(BOOKMARKS_MAX)),
+    v.pipe(
+      v.array(v.object({ id: number, branch: number, at: number, name: v.string() })),
+      v.maxLength(BOOKMARKS_MAX),
+    ),
   ),
 });
 
@@ -84,7 +87,9 @@ export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState |
   }
   const { current } = parsed.output;
   const { bookmarks = [] } = parsed.output;
-  return branches.some((branch) => branch.id === current) ? { current, branches, bookmarks } : undefined;
+  return branches.some((branch) => branch.id === current)
+    ? { current, branches, bookmarks }
+    : undefined;
 }
 
 const endOf = (commands: readonly TimedCommand[]): number => commands.at(-1)?.at ?? 0;
@@ -98,7 +103,12 @@ export class BranchTree {
   #current: number;
   #bookmarks: readonly Bookmark[];
 
-  constructor(state: BranchState = { current: 1, branches: [{ id: 1, name: '', parent: undefined, forkedAt: 0, commands: [], head: 0 }] }) {
+  constructor(
+    state: BranchState = {
+      current: 1,
+      branches: [{ id: 1, name: '', parent: undefined, forkedAt: 0, commands: [], head: 0 }],
+    },
+  ) {
     this.#branches = [...state.branches];
     this.#current = state.current;
     this.#bookmarks = state.bookmarks ?? [];
@@ -139,20 +149,33 @@ export class BranchTree {
   /** Marks an instant of the current branch. */
   bookmark(at: number, name: string): void {
     const id = Math.max(0, ...this.#bookmarks.map((each) => each.id)) + 1;
-    const made = { id, branch: this.#current, at: Math.max(0, Math.floor(at)), name: name.trim().slice(0, NAME_MAX) };
+    const made = {
+      id,
+      branch: this.#current,
+      at: Math.max(0, Math.floor(at)),
+      name: name.trim().slice(0, NAME_MAX),
+    };
     this.#bookmarks = [...this.#bookmarks, made].slice(-BOOKMARKS_MAX);
   }
 
   /** @param name undefined deletes it */
   changeBookmark(id: number, name: string | undefined): void {
     this.#bookmarks = this.#bookmarks.flatMap((each) =>
-      each.id !== id ? [each] : name === undefined ? [] : [{ ...each, name: name.trim().slice(0, NAME_MAX) }],
+      each.id !== id
+        ? [each]
+        : name === undefined
+          ? []
+          : [{ ...each, name: name.trim().slice(0, NAME_MAX) }],
     );
   }
 
   /** Where the current branch stands; a fraction of a µs of the head is left out. The head never falls. */
   update(commands: readonly TimedCommand[], head: number): void {
-    this.#change(this.#current, (branch) => ({ ...branch, commands, head: Math.max(branch.head, Math.floor(head)) }));
+    this.#change(this.#current, (branch) => ({
+      ...branch,
+      commands,
+      head: Math.max(branch.head, Math.floor(head)),
+    }));
   }
 
   /**
@@ -160,7 +183,10 @@ export class BranchTree {
    * @param before its commands, with those that were still to come
    * @returns the branch that was left, and the ids of those that were forgotten to make room
    */
-  fork(before: readonly TimedCommand[], at: number): { readonly left: Branch; readonly forgotten: readonly number[] } {
+  fork(
+    before: readonly TimedCommand[],
+    at: number,
+  ): { readonly left: Branch; readonly forgotten: readonly number[] } {
     this.update(before, Math.max(at, endOf(before)));
     const left = this.current;
     const id = Math.max(...this.#branches.map((branch) => branch.id)) + 1;
@@ -184,7 +210,11 @@ export class BranchTree {
     if (branch === undefined || id === this.#current) return false;
     this.#branches = this.#branches
       .filter((each) => each !== branch)
-      .map((each) => (each.parent === id ? { ...each, parent: branch.parent, forkedAt: Math.min(each.forkedAt, branch.forkedAt) } : each));
+      .map((each) =>
+        each.parent === id
+          ? { ...each, parent: branch.parent, forkedAt: Math.min(each.forkedAt, branch.forkedAt) }
+          : each,
+      );
     this.#bookmarks = this.#bookmarks.filter((each) => each.branch !== id);
     return true;
   }
@@ -193,7 +223,8 @@ export class BranchTree {
     const forgotten: number[] = [];
     while (this.#branches.length > BRANCHES_MAX) {
       const spared = this.#branches.filter(({ id }) => id !== this.#current && id !== spare);
-      const victim = spared.find(({ id }) => !this.#branches.some((other) => other.parent === id)) ?? spared[0];
+      const victim =
+        spared.find(({ id }) => !this.#branches.some((other) => other.parent === id)) ?? spared[0];
       if (victim === undefined || !this.delete(victim.id)) break;
       forgotten.push(victim.id);
     }

@@ -7,19 +7,29 @@ import { decodePlain, encodePlain } from '#base/serializable.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
 
-export const seal = (bytes: Bytes): Bytes => new Writer(bytes.length + 16).u32(crc32c(bytes)).bytes(bytes).finish();
+export const seal = (bytes: Bytes): Bytes =>
+  new Writer(bytes.length + 16).u32(crc32c(bytes)).bytes(bytes).finish();
 
 /** @throws DecodeError naming what it was */
 export function unseal(sealed: Bytes, what: string): Bytes {
   const r = new Reader(sealed);
   const crc = r.u32();
   const bytes = r.bytes();
-  if (crc32c(bytes) !== crc) throw new DecodeError(`${what}: checksum ${crc32c(bytes).toString(16)}, expected ${crc.toString(16)}`);
+  if (crc32c(bytes) !== crc)
+    throw new DecodeError(
+      `${what}: checksum ${crc32c(bytes).toString(16)}, expected ${crc.toString(16)}`,
+    );
   return bytes;
 }
 
 export const sealCheckpoint = ({ at, view, checkpoint }: StoredCheckpoint): Bytes =>
-  seal(new Writer(1 << 16).varint(at).bytes(encodePlain(view)).bytes(encodeCheckpoint(checkpoint)).finish());
+  seal(
+    new Writer(1 << 16)
+      .varint(at)
+      .bytes(encodePlain(view))
+      .bytes(encodeCheckpoint(checkpoint))
+      .finish(),
+  );
 
 /** @throws DecodeError */
 export function unsealCheckpoint(sealed: Bytes, what: string): StoredCheckpoint {

@@ -40,7 +40,8 @@ function played(act: (sim: Simulator) => void): Simulator {
 
 const submitted = (commands: readonly SimCommand[]): Simulator =>
   played((sim) => {
-    for (const command of [FIRST, ...commands]) expect(sim.submit(command)).toMatchObject({ type: 'ok' });
+    for (const command of [FIRST, ...commands])
+      expect(sim.submit(command)).toMatchObject({ type: 'ok' });
   });
 
 function replayed(spec: RunSpec): string {
@@ -53,7 +54,10 @@ function replayed(spec: RunSpec): string {
 function shuffled(value: unknown, draw: () => number): unknown {
   if (Array.isArray(value)) return value.map((item) => shuffled(item, draw));
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([name, field]) => ({ place: draw(), field: [name, shuffled(field, draw)] as const }));
+  const fields = Object.entries(value).map(([name, field]) => ({
+    place: draw(),
+    field: [name, shuffled(field, draw)] as const,
+  }));
   return Object.fromEntries(fields.sort((a, b) => a.place - b.place).map(({ field }) => field));
 }
 
@@ -89,8 +93,12 @@ const TYPES: Readonly<Record<SimCommand['type'], true>> = {
 
 describe('a command of any type', () => {
   it('is among those that are drawn', () => {
-    const drawn = new Set(fc.sample(anySimCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type));
-    expect(Object.keys(TYPES).filter((type) => ![...drawn].some((each) => each === type))).toEqual([]);
+    const drawn = new Set(
+      fc.sample(anySimCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type),
+    );
+    expect(Object.keys(TYPES).filter((type) => ![...drawn].some((each) => each === type))).toEqual(
+      [],
+    );
   });
 
   it('gives the same trace in whichever order its fields come, and with fields that are undefined or unknown', () => {
@@ -98,14 +106,20 @@ describe('a command of any type', () => {
       fc.property(some, places, (commands, stream) => {
         const draw = (): number => Number(stream.next().value);
         const others = commands.map((command) => {
-          const extra = command.type === 'start' ? {} : { settled: undefined, comment: 'of nobody' };
+          const extra =
+            command.type === 'start' ? {} : { settled: undefined, comment: 'of nobody' };
           return shuffled({ ...command, ...extra }, draw) as SimCommand; // fields of another order and some more
         });
         const [once, again] = [submitted(commands), submitted(others)];
         expect(again.traceHash()).toEqual(once.traceHash());
         expect(JSON.stringify(again.spec().commands)).toBe(JSON.stringify(once.spec().commands));
-        expect(replayed({ ...empty, commands: others.map((command) => ({ at: ACT_AT + 1, command })) })).toBe(
-          replayed({ ...empty, commands: commands.map((command) => ({ at: ACT_AT + 1, command })) }),
+        expect(
+          replayed({ ...empty, commands: others.map((command) => ({ at: ACT_AT + 1, command })) }),
+        ).toBe(
+          replayed({
+            ...empty,
+            commands: commands.map((command) => ({ at: ACT_AT + 1, command })),
+          }),
         );
       }),
       { numRuns: 60 },
@@ -117,11 +131,19 @@ describe('a command of any type', () => {
       fc.property(some, (commands) => {
         const sim = submitted(commands);
         const { hash } = sim.traceHash();
-        for (const given of [readGivenRun(runToFile(sim.spec())), readGivenRun(runToFragment(sim.spec()))]) {
+        for (const given of [
+          readGivenRun(runToFile(sim.spec())),
+          readGivenRun(runToFragment(sim.spec())),
+        ]) {
           if (given.type === 'error') throw new Error(`${given.where} ${given.message}`);
           expect(replayed(given.run.spec)).toBe(hash);
         }
-        const setup = { text: runScript(sim), programs: PROGRAMS, print: () => undefined, output: () => undefined };
+        const setup = {
+          text: runScript(sim),
+          programs: PROGRAMS,
+          print: () => undefined,
+          output: () => undefined,
+        };
         const scenario = playScenarioSync(setup, createEtcdHost());
         expect(scenario.failure).toBeUndefined();
         expect(scenario.sim.traceHash().hash).toBe(hash);
@@ -135,22 +157,39 @@ describe('a command outside the limits', () => {
   const bad: readonly (readonly [SimCommand, RegExp])[] = [
     [{ type: 'clock', nodes: ['etcd-1'], rate: 1000 }, /^rate: .*<=100 .*1000/],
     [{ type: 'kill', nodes: ['no name'], powerLoss: false }, /^nodes\.0: not a name$/],
-    [{ type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 2 } }, /^settings\.loss: .*<=1 /],
-    [{ type: 'start-member', node: 'etcd-3', changes: { heartbeatMicros: 1500 } }, /^changes\.heartbeatMicros: /],
     [
-      { type: 'start', process: 'p', client: 'you', argv: ['etcdctl'], env: { 'a b': '' }, stdin: undefined, columns: 0 },
+      { type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 2 } },
+      /^settings\.loss: .*<=1 /,
+    ],
+    [
+      { type: 'start-member', node: 'etcd-3', changes: { heartbeatMicros: 1500 } },
+      /^changes\.heartbeatMicros: /,
+    ],
+    [
+      {
+        type: 'start',
+        process: 'p',
+        client: 'you',
+        argv: ['etcdctl'],
+        env: { 'a b': '' },
+        stdin: undefined,
+        columns: 0,
+      },
       /^env\.a b: not a name of a variable$/,
     ],
   ];
 
-  it.each(bad)('is refused in words that name the field, and changes nothing: %o', (command, words) => {
-    const sim = played(() => undefined);
-    const before = sim.save();
-    const answer = sim.submit(command);
-    expect(answer).toEqual({ type: 'error', message: expect.stringMatching(words) as string });
-    expect(sim.spec().commands).toEqual([]);
-    expect(sim.save()).toEqual(before);
-  });
+  it.each(bad)(
+    'is refused in words that name the field, and changes nothing: %o',
+    (command, words) => {
+      const sim = played(() => undefined);
+      const before = sim.save();
+      const answer = sim.submit(command);
+      expect(answer).toEqual({ type: 'error', message: expect.stringMatching(words) as string });
+      expect(sim.spec().commands).toEqual([]);
+      expect(sim.save()).toEqual(before);
+    },
+  );
 
   it('is an error of a file that names the command, unknown fields too', () => {
     const file = runToFile({ ...empty, commands: [{ at: 5, command: { type: 'heal' } }] });

@@ -29,7 +29,8 @@ const oks = (page: Page): number => page.output().match(/^OK$/gm)?.length ?? 0;
 /** All moments while a line runs: one after each writing. */
 async function momentsOf(page: Page, line: string): Promise<readonly Moment[]> {
   const moments: Moment[] = [];
-  page.storage.onWrite = () => moments.push({ storage: page.storage.copy(), now: page.frame.now, oks: oks(page) });
+  page.storage.onWrite = () =>
+    moments.push({ storage: page.storage.copy(), now: page.frame.now, oks: oks(page) });
   await page.run(line, 30 * SECOND);
   page.storage.onWrite = undefined;
   return moments;
@@ -65,7 +66,8 @@ describe('a run at the fastest pace', () => {
   it('shows what it shows at any other pace', async () => {
     const [fast, slow] = [await atFullSpeed(), await new Page(new FakeStorage()).boot()];
     await slow.until(() => slow.feed.length >= 60, 8 * SECOND);
-    const told = (page: Page) => page.feed.slice(0, 60).map(({ at, member, fact }) => [at, member, fact]);
+    const told = (page: Page) =>
+      page.feed.slice(0, 60).map(({ at, member, fact }) => [at, member, fact]);
     expect(told(fast)).toEqual(told(slow));
   });
 
@@ -79,7 +81,10 @@ describe('a run at the fastest pace', () => {
   });
 
   it('comes back from every writing while snapshots are made, logs are cut, and members die, are wiped, and join', async () => {
-    const page = await atFullSpeed('play new --nodes 3 --seed 3 --snapshot-count 5 --catch-up-entries 3', 1500);
+    const page = await atFullSpeed(
+      'play new --nodes 3 --seed 3 --snapshot-count 5 --catch-up-entries 3',
+      1500,
+    );
     const moments = await momentsOf(
       page,
       `for i in $(seq 1 30); do etcdctl put k$i v$i; done
@@ -110,7 +115,9 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
       await again.controller.pause();
       expect(again.output()).toMatch(/^(OK\n){1,2}$/); // the put that was under way has its terminal again
       expect(await again.isReproducible()).toBe(true);
-      expect((await again.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
+      expect((await again.reload()).notices).toEqual([
+        expect.objectContaining({ type: 'restored' }),
+      ]);
     }
   });
 
@@ -142,7 +149,9 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     const end = page.frame.now + SECOND;
     await page.until(() => page.frame.now > end, 60 * SECOND);
     await page.controller.pause();
-    expect(page.frame.members.every(({ life, revision }) => life === 'up' && revision > 100)).toBe(true);
+    expect(page.frame.members.every(({ life, revision }) => life === 'up' && revision > 100)).toBe(
+      true,
+    );
     expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   });
 });

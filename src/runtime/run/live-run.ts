@@ -16,7 +16,12 @@ import { RunFlights } from '#runtime/frame/run-flights.ts';
 import { SafetyWatch, type LogRead, type SavedSafety } from '#runtime/run/safety-watch.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import { TimelineBuilder, type TimelineState } from '#runtime/feed/timeline.ts';
-import { nextProcessNumber, Terminals, type NextRun, type Shell } from '#runtime/terminal/terminals.ts';
+import {
+  nextProcessNumber,
+  Terminals,
+  type NextRun,
+  type Shell,
+} from '#runtime/terminal/terminals.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
@@ -125,14 +130,21 @@ export class LiveRun {
     this.actorNames = actorNamesOf(() => this.sim);
     this.window = new TraceWindow(this.actorNames);
     this.history = new HistoryBuilder(this.actorNames);
-    this.feed = new FeedBuilder(this.actorNames, resumed?.feedSeq ?? 0, resumed?.feed, this.history);
+    this.feed = new FeedBuilder(
+      this.actorNames,
+      resumed?.feedSeq ?? 0,
+      resumed?.feed,
+      this.history,
+    );
     this.#recent = [...(resumed?.feed ?? [])];
     this.tape = new TimelineBuilder(resumed?.tape);
     this.feed.knowLeaders(this.tape.leaders);
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
     this.safety = new SafetyWatch(() => this.sim, spec.options.profile, resumed);
-    const starts = spec.commands.flatMap(({ command }) => (command.type === 'start' ? [command.process] : []));
+    const starts = spec.commands.flatMap(({ command }) =>
+      command.type === 'start' ? [command.process] : [],
+    );
     this.terminals = new Terminals(
       {
         shell: setup.shell,
@@ -140,7 +152,9 @@ export class LiveRun {
         playhead: () => this.playhead,
         ask: (q) => this.ask(q.actor, q.inspection),
         onNewRun: setup.onNewRun,
-        onBreak: setup.onBreak ?? (() => Promise.resolve({ text: 'not while looking back', failed: true })),
+        onBreak:
+          setup.onBreak ??
+          (() => Promise.resolve({ text: 'not while looking back', failed: true })),
         violations: () => this.violations,
         isFromDisks: setup.isFromDisks ?? (() => false),
       },
@@ -151,7 +165,8 @@ export class LiveRun {
       programs: setup.programs,
       sink: { block: (bytes: Bytes): void => this.#block(bytes) },
       listener: {
-        output: (process: string, stderr: boolean, data: Bytes): void => this.terminals.output(process, stderr, data),
+        output: (process: string, stderr: boolean, data: Bytes): void =>
+          this.terminals.output(process, stderr, data),
         member: (actor: number, trace: Bytes): void => {
           this.terminals.memberTrace(actor, trace);
           this.safety.listener.member(actor, trace);
@@ -164,7 +179,10 @@ export class LiveRun {
         },
       },
     };
-    this.sim = resumed === undefined ? Simulator.begin(simSetup) : Simulator.restore(simSetup, resumed.world);
+    this.sim =
+      resumed === undefined
+        ? Simulator.begin(simSetup)
+        : Simulator.restore(simSetup, resumed.world);
     this.#played = resumed?.played ?? -1;
     this.playhead = resumed?.now ?? 0;
     this.paused = resumed?.paused ?? false;
@@ -179,7 +197,8 @@ export class LiveRun {
       else this.#violated(each);
     }
     if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
-    for (const client of this.sim.core.clients.values()) for (const process of client.processes.keys()) this.terminals.adopt(process);
+    for (const client of this.sim.core.clients.values())
+      for (const process of client.processes.keys()) this.terminals.adopt(process);
   }
 
   /** Whether a reload comes back to it. */
@@ -219,7 +238,8 @@ export class LiveRun {
       this.#recent.push(item);
       this.lastFacts++;
     }
-    if (this.#recent.length > 2 * RECENT_MAX) this.#recent.splice(0, this.#recent.length - RECENT_MAX);
+    if (this.#recent.length > 2 * RECENT_MAX)
+      this.#recent.splice(0, this.#recent.length - RECENT_MAX);
   }
 
   /** Plays the next instant; false if it has to wait, or if nothing will ever happen again. */
@@ -272,14 +292,19 @@ export class LiveRun {
   /** Has the store know where the playhead stands: to be called before the page is told. */
   keepPresent(): void {
     this.catchUp();
-    this.#store?.present({ now: Math.max(this.sim.now, this.#played), played: this.#played, paused: this.paused });
+    this.#store?.present({
+      now: Math.max(this.sim.now, this.#played),
+      played: this.#played,
+      paused: this.paused,
+    });
   }
 
   /** A failed assertion stops its member; the page gets a report that carries the run. */
   #report(results: readonly MemberResult[]): void {
     for (const { actor, outputs } of results) {
       const halt = outputs.at(-1)?.halt;
-      if (halt?.type === 'assertion') this.#onAssertion(this.actorNames.actorName(actor), halt.message);
+      if (halt?.type === 'assertion')
+        this.#onAssertion(this.actorNames.actorName(actor), halt.message);
     }
   }
 
@@ -299,7 +324,9 @@ export class LiveRun {
     const accepted = this.sim.commandCount - this.#notedCommands;
     if (accepted === 0) return 0;
     const { commands } = this.sim.spec();
-    const left = this.#left ?? (this.#played < this.#head() ? commands.slice(0, this.#notedCommands) : undefined);
+    const left =
+      this.#left ??
+      (this.#played < this.#head() ? commands.slice(0, this.#notedCommands) : undefined);
     this.#store?.commands(commands, this.#left !== undefined);
     this.#notedCommands = commands.length;
     this.#left = undefined;
@@ -319,11 +346,17 @@ export class LiveRun {
 
   /** The whole run at this moment, and what the page remembers of it. */
   async checkpoint(): Promise<{ readonly checkpoint: Checkpoint; readonly view: Serializable }> {
-    const members = await Promise.all(this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)));
+    const members = await Promise.all(
+      this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)),
+    );
     const tape = this.tape.save() as unknown as Serializable; // plain data; interfaces have no index signature
     const feed = this.#recent.slice(-RECENT_MAX) as unknown as Serializable; // as above
-    const silent = this.sim.core.slots.filter((slot) => slot.life !== 'up' && slot.life !== 'frozen').map((slot) => slot.actor);
-    const details = [...this.details].filter(([actor]) => silent.includes(actor)) as unknown as Serializable; // as above
+    const silent = this.sim.core.slots
+      .filter((slot) => slot.life !== 'up' && slot.life !== 'frozen')
+      .map((slot) => slot.actor);
+    const details = [...this.details].filter(([actor]) =>
+      silent.includes(actor),
+    ) as unknown as Serializable; // as above
     return {
       checkpoint: { world: this.sim.save(), members },
       view: { feedSeq: this.feed.seq, tape, feed, details, ...this.safety.save() },

@@ -68,6 +68,16 @@ export class MemberDetails {
 function fingerprint({ incarnation, status }: SimMember, facts: number): string {
   if (status === undefined) return '';
   const { role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving } = status;
-  const own = [incarnation, role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving].join('/');
+  const own = [
+    incarnation,
+    role,
+    term,
+    commit,
+    applied,
+    firstIndex,
+    lastIndex,
+    lastTerm,
+    saving,
+  ].join('/');
   return role === 'follower' ? own : `${own}/${facts}`;
 }

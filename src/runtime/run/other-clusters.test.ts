@@ -13,9 +13,11 @@ async function after(...lines: readonly string[]): Promise<Page> {
   return page;
 }
 
-const broken = ({ frame }: Page) => frame.safety.flatMap(({ state, property }) => (state === 'violated' ? [property] : []));
+const broken = ({ frame }: Page) =>
+  frame.safety.flatMap(({ state, property }) => (state === 'violated' ? [property] : []));
 
-const PEERS = 'etcd-1=http://127.0.0.1:2380,etcd-2=http://127.0.0.1:2480,etcd-3=http://127.0.0.1:2580';
+const PEERS =
+  'etcd-1=http://127.0.0.1:2380,etcd-2=http://127.0.0.1:2480,etcd-3=http://127.0.0.1:2580';
 const RESTORE = [
   'etcdctl put a old; etcdctl snapshot save backup.db; etcdctl put a lost; etcdctl put b lost',
   'play kill all; rm -rf etcd-1.etcd etcd-2.etcd etcd-3.etcd',
@@ -57,8 +59,13 @@ it('checks the clients of a second cluster', async () => {
   const page = await after(start, `sleep 3; ${put} 1; ${put} 2`);
   expect(broken(page)).toEqual([]);
   // The second cluster loses both acknowledged writes.
-  for (const line of ['play kill copy; play wipe copy; play restart copy', `sleep 3; ${put} 3`]) await page.run(line, 60 * SECOND);
+  for (const line of ['play kill copy; play wipe copy; play restart copy', `sleep 3; ${put} 3`])
+    await page.run(line, 60 * SECOND);
   expect(broken(page)).toEqual(expect.arrayContaining(['linearizability', 'one-revision']));
   const { operations } = await page.controller.operations({ from: 0, to: Infinity });
-  expect(operations.map(({ member, value }) => `${member} ${value}`)).toEqual(['copy 1', 'copy 2', 'copy 3']);
+  expect(operations.map(({ member, value }) => `${member} ${value}`)).toEqual([
+    'copy 1',
+    'copy 2',
+    'copy 3',
+  ]);
 });

@@ -27,15 +27,31 @@ export interface Replayed {
 }
 
 /** Replays a stored run of which at least one instant was played. @throws DecodeError if a checkpoint does not fit */
-export function replayStored(run: StoredRun, programs: ProgramRegistry, kind: MemberKind<MemberMachine, MemoryDisk>): Replayed {
+export function replayStored(
+  run: StoredRun,
+  programs: ProgramRegistry,
+  kind: MemberKind<MemberMachine, MemoryDisk>,
+): Replayed {
   const host = new InProcessHost(kind);
   const { spec, checkpoint, present } = run;
   const view = viewOf(checkpoint?.view);
   const trace: (Bytes | Violation)[] = [];
   let started: Simulator | undefined = undefined;
-  const safety = new SafetyWatch(() => started, spec.options.profile, checkpoint && { ...view, played: checkpoint.at });
-  const setup = { spec, programs, sink: { block: (bytes: Bytes) => void trace.push(bytes) }, listener: safety.listener };
-  const sim = checkpoint === undefined ? Simulator.begin(setup) : restoreCheckpoint(setup, checkpoint.checkpoint, host);
+  const safety = new SafetyWatch(
+    () => started,
+    spec.options.profile,
+    checkpoint && { ...view, played: checkpoint.at },
+  );
+  const setup = {
+    spec,
+    programs,
+    sink: { block: (bytes: Bytes) => void trace.push(bytes) },
+    listener: safety.listener,
+  };
+  const sim =
+    checkpoint === undefined
+      ? Simulator.begin(setup)
+      : restoreCheckpoint(setup, checkpoint.checkpoint, host);
   started = sim;
   // A checkpoint of an instant that was looked at stands between the last instant that was played and the next.
   advanceTo(sim, host, simTime(Math.max(sim.now, present.played)), ({ work }) => {
@@ -43,12 +59,21 @@ export function replayStored(run: StoredRun, programs: ProgramRegistry, kind: Me
       sim.played,
       work.flatMap(({ actor }) => sim.core.slots[actor - 1] ?? []),
     );
-    for (const { actor, question, check } of safety.logsDue(sim.played)) check(host.inspect(actor, question));
+    for (const { actor, question, check } of safety.logsDue(sim.played))
+      check(host.inspect(actor, question));
     trace.push(...safety.take());
   });
   const { world: bytes, members } = takeCheckpoint(sim, host);
   return {
-    resumed: { world: bytes, played: present.played, now: present.now, paused: present.paused, trace, ...view, ...safety.save() },
+    resumed: {
+      world: bytes,
+      played: present.played,
+      now: present.now,
+      paused: present.paused,
+      trace,
+      ...view,
+      ...safety.save(),
+    },
     members,
   };
 }
@@ -77,9 +102,24 @@ export function replayOlder(
 }
 
 /** What the page remembers; a damaged one costs the tape, not the run. */
-export function viewOf(view: Serializable): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
-  const empty = { feedSeq: 0, tape: { marks: [], bands: [] }, feed: [], details: [], safety: undefined, safetyMemory: undefined };
-  if (typeof view !== 'object' || view === null || Array.isArray(view) || view instanceof Uint8Array) return empty;
+export function viewOf(
+  view: Serializable,
+): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
+  const empty = {
+    feedSeq: 0,
+    tape: { marks: [], bands: [] },
+    feed: [],
+    details: [],
+    safety: undefined,
+    safetyMemory: undefined,
+  };
+  if (
+    typeof view !== 'object' ||
+    view === null ||
+    Array.isArray(view) ||
+    view instanceof Uint8Array
+  )
+    return empty;
   const parts = view as {
     readonly feedSeq?: Serializable;
     readonly tape?: Serializable;
@@ -89,8 +129,22 @@ export function viewOf(view: Serializable): Pick<Resumed, 'feedSeq' | 'tape' | '
     readonly safetyMemory?: Serializable;
   }; // an object, as was just seen
   const { feedSeq, tape } = parts;
-  if (typeof feedSeq !== 'number' || typeof tape !== 'object' || tape === null || !('marks' in tape) || !('bands' in tape)) return empty;
+  if (
+    typeof feedSeq !== 'number' ||
+    typeof tape !== 'object' ||
+    tape === null ||
+    !('marks' in tape) ||
+    !('bands' in tape)
+  )
+    return empty;
   const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : []; // this, the tape and the details were written by LiveRun.checkpoint, behind a CRC
   const details: Resumed['details'] = Array.isArray(parts.details) ? parts.details : []; // as above
-  return { feedSeq, tape: tape as unknown as TimelineState, feed, details, safety: parts.safety, safetyMemory: parts.safetyMemory }; // as above
+  return {
+    feedSeq,
+    tape: tape as unknown as TimelineState,
+    feed,
+    details,
+    safety: parts.safety,
+    safetyMemory: parts.safetyMemory,
+  }; // as above
 }

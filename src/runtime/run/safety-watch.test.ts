@@ -30,7 +30,15 @@ function slots(...statuses: readonly Partial<MemberStatus>[]): SimMember[] {
   const options = defaultRunOptions();
   return memberConfigs(1, options).flatMap((config, i) => {
     const own = statuses[i];
-    return own === undefined ? [] : [{ ...createSimMember(i + 1, config, 1, options), incarnation: 1, status: { ...status, ...own } }];
+    return own === undefined
+      ? []
+      : [
+          {
+            ...createSimMember(i + 1, config, 1, options),
+            incarnation: 1,
+            status: { ...status, ...own },
+          },
+        ];
   });
 }
 
@@ -50,18 +58,32 @@ it('says of each property how it stands, since when, and what was found first, a
     group: 'raft',
     state: 'violated',
     since: 2000,
-    violation: { at: 2000, members: ['etcd-1', 'etcd-2'], detail: 'after entry 8: revision 1 on etcd-1, 2 on etcd-2' },
+    violation: {
+      at: 2000,
+      members: ['etcd-1', 'etcd-2'],
+      detail: 'after entry 8: revision 1 on etcd-1, 2 on etcd-2',
+    },
   });
-  expect(view.find((one) => one.property === 'watch-ordered')).toMatchObject({ state: 'unchecked', since: undefined });
+  expect(view.find((one) => one.property === 'watch-ordered')).toMatchObject({
+    state: 'unchecked',
+    since: undefined,
+  });
 });
 
 it('compares the ends of logs (Log Matching, §5.3)', () => {
   const watch = newWatch();
-  const cell = (index: number, term: number, label: string) => ({ index, term, kind: 'normal', label });
+  const cell = (index: number, term: number, label: string) => ({
+    index,
+    term,
+    kind: 'normal',
+    label,
+  });
   watch.lookAtLog(1000, 'etcd-1', 'c', [cell(1, 1, 'a=1'), cell(2, 2, 'a=2')]);
   watch.lookAtLog(1000, 'etcd-2', 'c', [cell(1, 1, 'a=1'), cell(2, 2, 'a=2'), cell(3, 2, 'a=3')]);
   watch.lookAtLog(1000, 'etcd-3', 'other', [cell(2, 2, 'b')]);
   expect(watch.take()).toEqual([]);
   watch.lookAtLog(2000, 'etcd-3', 'c', [cell(1, 2, 'a=1'), cell(2, 2, 'a=2')]);
-  expect(watch.take()).toEqual([expect.objectContaining({ property: 'log-matching', index: 2, members: ['etcd-1', 'etcd-3'] })]);
+  expect(watch.take()).toEqual([
+    expect.objectContaining({ property: 'log-matching', index: 2, members: ['etcd-1', 'etcd-3'] }),
+  ]);
 });

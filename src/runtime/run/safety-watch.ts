@@ -8,7 +8,13 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
+import {
+  asPlain,
+  decodePlain,
+  encodePlain,
+  isPlainRecord,
+  type Serializable,
+} from '#base/serializable.ts';
 import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { OperationLog } from '#runtime/feed/operations.ts';
@@ -20,11 +26,21 @@ import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts'
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import { SAFETY_GROUPS, type SafetyGroup, type SafetyProperty, type SafetyView } from '#protocol/safety.ts';
+import {
+  SAFETY_GROUPS,
+  type SafetyGroup,
+  type SafetyProperty,
+  type SafetyView,
+} from '#protocol/safety.ts';
 import type { Operations } from '#protocol/explain/operations.ts';
 
-const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [SafetyGroup, readonly SafetyProperty[]])[]; // the object's own keys
-const WATCHED = GROUPS.flatMap(([group, properties]) => properties.map((property) => [group, property] as const));
+const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [
+  SafetyGroup,
+  readonly SafetyProperty[],
+])[]; // the object's own keys
+const WATCHED = GROUPS.flatMap(([group, properties]) =>
+  properties.map((property) => [group, property] as const),
+);
 
 /** Logs are compared at most once in this many virtual µs, because reading one is a round trip to a worker. */
 const LOG_INTERVAL_MICROS = 100_000;
@@ -79,15 +95,22 @@ export class SafetyWatch {
   #nextLogsAt = 0;
 
   /** @param from the result of {@link save}, and the virtual µs of its checkpoint */
-  constructor(sim: () => Simulator | undefined, profile: string, from?: SavedSafety & { readonly played: number }) {
+  constructor(
+    sim: () => Simulator | undefined,
+    profile: string,
+    from?: SavedSafety & { readonly played: number },
+  ) {
     const memory = memoryOf(from?.safetyMemory);
-    this.operations = new OperationLog(memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] });
+    this.operations = new OperationLog(
+      memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] },
+    );
     this.#checks = new LiveChecks(
       sim,
       profile,
       { keeps: false, clockRateMax: 1 },
       {
-        opened: (operation) => this.operations.opened(operation, sim()?.core.slots[operation.member - 1]?.name),
+        opened: (operation) =>
+          this.operations.opened(operation, sim()?.core.slots[operation.member - 1]?.name),
         closed: (operation) => this.operations.closed(operation),
         watched: () => undefined,
       },
@@ -116,7 +139,12 @@ export class SafetyWatch {
       logEnds: [...this.#logEnds],
       nextLogsAt: this.#nextLogsAt,
     };
-    const memory: Memory = { form: MEMORY_FORM, state: encodePlain(asPlain(state)), blocks, operations: this.operations.save() };
+    const memory: Memory = {
+      form: MEMORY_FORM,
+      state: encodePlain(asPlain(state)),
+      blocks,
+      operations: this.operations.save(),
+    };
     return { safety: this.#checks.board.save(), safetyMemory: asPlain(memory) };
   }
 
@@ -160,10 +188,17 @@ export class SafetyWatch {
       const { firstIndex, lastIndex, lastTerm } = status;
       const known = this.#logEnds.get(actor);
       // Within a term a log only grows, so the entries before its previous end need no second look.
-      const hasOnlyGrown = known?.incarnation === incarnation && known.lastTerm === lastTerm && known.lastIndex <= lastIndex;
+      const hasOnlyGrown =
+        known?.incarnation === incarnation &&
+        known.lastTerm === lastTerm &&
+        known.lastIndex <= lastIndex;
       if (hasOnlyGrown && known.lastIndex === lastIndex) return [];
       this.#logEnds.set(actor, { incarnation, lastIndex, lastTerm });
-      const from = Math.max(firstIndex, lastIndex - CELLS_MAX + 1, hasOnlyGrown ? known.lastIndex : 0);
+      const from = Math.max(
+        firstIndex,
+        lastIndex - CELLS_MAX + 1,
+        hasOnlyGrown ? known.lastIndex : 0,
+      );
       const check = (answer: Serializable): void => {
         const log = answer as unknown as LogAnswer | undefined; // the member's answer to a `log` question
         if (log !== undefined) this.lookAtLog(at, name, cluster?.id ?? '', log.cells);
@@ -175,7 +210,8 @@ export class SafetyWatch {
   /** Looks at the end of a member's log. @param cluster hex */
   lookAtLog(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
     // A restored cluster may have the id of the old one.
-    const restores = this.#sim()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
+    const restores =
+      this.#sim()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
     this.#logs.look(at, name, `${cluster} ${restores}`, cells);
   }
 }
@@ -183,5 +219,7 @@ export class SafetyWatch {
 const NO_READS: readonly LogRead[] = [];
 
 function memoryOf(saved: Serializable): Memory | undefined {
-  return isPlainRecord(saved) && saved['form'] === MEMORY_FORM ? (saved as unknown as Memory) : undefined; // written by save, behind a CRC
+  return isPlainRecord(saved) && saved['form'] === MEMORY_FORM
+    ? (saved as unknown as Memory)
+    : undefined; // written by save, behind a CRC
 }

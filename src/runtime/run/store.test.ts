@@ -11,7 +11,9 @@ const heals = (count: number, from = 10): readonly TimedCommand[] =>
   Array.from({ length: count }, (_, i) => ({ at: from + i, command: { type: 'heal' } }));
 const checkpoint = {
   world: Uint8Array.of(1, 2),
-  members: [{ actor: 1, state: undefined, stateBlocks: [], diskBlocks: [], disk: Uint8Array.of(3) }],
+  members: [
+    { actor: 1, state: undefined, stateBlocks: [], diskBlocks: [], disk: Uint8Array.of(3) },
+  ],
 };
 
 const refused = (detail: string): never => {
@@ -38,7 +40,8 @@ describe('the stored run', () => {
     [true, ['written', 'saved']],
   ])('is waited for only where a write ends with the tab: %s', async (endsWithTab, expected) => {
     const order: string[] = [];
-    const write = () => new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
+    const write = () =>
+      new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
     const store = new RunStore(Object.assign(new FakeStorage(), { endsWithTab, write }), refused);
     store.begin(spec);
     await store.save();

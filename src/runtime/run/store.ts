@@ -14,9 +14,21 @@ import { asPlain, decodePlain, encodePlain } from '#base/serializable.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
 import type { Records } from '#runtime/workers/environment.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
-import type { Present, StoredCheckpoint, StoredResult, StoredRun, TakeOver } from '#runtime/run/stored-run.ts';
+import type {
+  Present,
+  StoredCheckpoint,
+  StoredResult,
+  StoredRun,
+  TakeOver,
+} from '#runtime/run/stored-run.ts';
 import { readVersion1 } from '#runtime/run/version-1.ts';
-import { decodeRunSpec, encodeRunSpec, validateRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import {
+  decodeRunSpec,
+  encodeRunSpec,
+  validateRunSpec,
+  type RunSpec,
+  type TimedCommand,
+} from '#sim/run/spec.ts';
 
 const FORM = '2';
 /** Commands in one record. */
@@ -69,14 +81,16 @@ export class RunStore {
       if (this.works) await this.#records.removeFirstForm();
       return { type: 'run', run };
     } catch (error) {
-      if (error instanceof DecodeError || error instanceof SyntaxError) return { type: 'broken', detail: error.message };
+      if (error instanceof DecodeError || error instanceof SyntaxError)
+        return { type: 'broken', detail: error.message };
       throw error;
     }
   }
 
   /** Begins a new run in the place of whatever is stored. */
   begin(spec: RunSpec): void {
-    for (const name of ['checkpoint', 'standing', 'branches', 'origin', 'engine']) this.#changes.set(name, undefined);
+    for (const name of ['checkpoint', 'standing', 'branches', 'origin', 'engine'])
+      this.#changes.set(name, undefined);
     this.#changes.set('form', utf8(FORM));
     this.#changes.set('spec', encodeRunSpec({ ...spec, commands: [] }));
     this.commands(spec.commands, true);
@@ -153,10 +167,14 @@ export class RunStore {
     const all = this.#commands;
     for (let at = this.#stored; at < all.length; at += TOGETHER - (at % TOGETHER)) {
       const part = Math.floor(at / TOGETHER);
-      this.#changes.set(`commands-${part}`, encodePlain(asPlain(all.slice(part * TOGETHER, (part + 1) * TOGETHER))));
+      this.#changes.set(
+        `commands-${part}`,
+        encodePlain(asPlain(all.slice(part * TOGETHER, (part + 1) * TOGETHER))),
+      );
     }
     const parts = Math.ceil(all.length / TOGETHER);
-    for (let part = parts; part < this.#parts; part++) this.#changes.set(`commands-${part}`, undefined);
+    for (let part = parts; part < this.#parts; part++)
+      this.#changes.set(`commands-${part}`, undefined);
     this.#stored = all.length;
     this.#parts = parts;
   }
@@ -166,19 +184,27 @@ export class RunStore {
 function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const read = (name: string): Bytes => records.get(name) ?? EMPTY_BYTES;
   const form = fromUtf8(read('form'));
-  if (form !== FORM) throw new DecodeError(`a later version of this page stored it, in form ${form}`);
+  if (form !== FORM)
+    throw new DecodeError(`a later version of this page stored it, in form ${form}`);
   const decoded = decodeRunSpec(read('spec'));
-  if (decoded.type === 'error') throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());
+  if (decoded.type === 'error')
+    throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());
   const commands: unknown[] = [];
   for (let part = 0; records.has(`commands-${part}`); part++) {
     const some = decodePlain(read(`commands-${part}`));
     if (Array.isArray(some)) commands.push(...(some as readonly unknown[])); // isArray forgets the items' type
   }
   const checked = validateRunSpec({ ...decoded.spec, commands });
-  if (checked.type === 'error') throw new DecodeError(`the stored commands: ${checked.where} ${checked.message}`.trim());
+  if (checked.type === 'error')
+    throw new DecodeError(`the stored commands: ${checked.where} ${checked.message}`.trim());
   const { spec } = checked;
-  const checkpointOf = (name: string): StoredCheckpoint | undefined => (records.has(name) ? unsealCheckpoint(read(name), name) : undefined);
-  const [origin, stood, takeOver] = [checkpointOf('origin'), checkpointOf('standing'), readTakeOver(records.get('engine'))];
+  const checkpointOf = (name: string): StoredCheckpoint | undefined =>
+    records.has(name) ? unsealCheckpoint(read(name), name) : undefined;
+  const [origin, stood, takeOver] = [
+    checkpointOf('origin'),
+    checkpointOf('standing'),
+    readTakeOver(records.get('engine')),
+  ];
   const checkpoint = checkpointOf('checkpoint') ?? takeOver?.from ?? origin;
   return {
     spec,
@@ -186,7 +212,9 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
     checkpoint,
     newest: stood !== undefined && stood.at > (checkpoint?.at ?? -1) ? stood : checkpoint,
     origin,
-    branches: records.has('branches') ? branchesFrom(decodePlain(read('branches')), spec) : undefined,
+    branches: records.has('branches')
+      ? branchesFrom(decodePlain(read('branches')), spec)
+      : undefined,
     takeOver,
   };
 }
@@ -194,5 +222,9 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
 function readTakeOver(bytes: Bytes | undefined): TakeOver | undefined {
   if (bytes === undefined) return undefined;
   const r = new Reader(bytes);
-  return { by: r.text(), isPastLost: r.bool(), from: r.done ? undefined : unsealCheckpoint(r.bytes(), 'engine') };
+  return {
+    by: r.text(),
+    isPastLost: r.bool(),
+    from: r.done ? undefined : unsealCheckpoint(r.bytes(), 'engine'),
+  };
 }

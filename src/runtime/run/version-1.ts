@@ -29,17 +29,22 @@ export function readVersion1(slots: Files): StoredRun | undefined {
     throw new DecodeError(`the names of ${damaged} stored files are damaged`);
   }
   const decoded = decodeRunSpec(unseal(read('spec'), 'the stored options'));
-  if (decoded.type === 'error') throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());
+  if (decoded.type === 'error')
+    throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());
   const checked = validateRunSpec({ ...decoded.spec, commands: readCommands(read('commands')) });
-  if (checked.type === 'error') throw new DecodeError(`the stored commands: ${checked.where} ${checked.message}`.trim());
+  if (checked.type === 'error')
+    throw new DecodeError(`the stored commands: ${checked.where} ${checked.message}`.trim());
   const { spec } = checked;
   const present = readPresent(read('present'));
   const first = intact(() => unsealCheckpoint(read('origin'), 'origin'));
   const checkpoint = newestCheckpoint(files, present.played) ?? first;
-  if (files.has('origin') && checkpoint === undefined) throw new DecodeError('the first checkpoint of the run cannot be read');
+  if (files.has('origin') && checkpoint === undefined)
+    throw new DecodeError('the first checkpoint of the run cannot be read');
   const origin = files.has('origin') ? (first ?? checkpoint) : undefined;
   // Damaged ones cost the other branches, not the run.
-  const branches = files.has('branches') ? intact(() => branchesFrom(decodePlain(unseal(read('branches'), 'branches')), spec)) : undefined;
+  const branches = files.has('branches')
+    ? intact(() => branchesFrom(decodePlain(unseal(read('branches'), 'branches')), spec))
+    : undefined;
   return { spec, present, checkpoint, newest: checkpoint, origin, branches, takeOver: undefined };
 }
 
@@ -55,7 +60,10 @@ function namedFiles(slots: Files): { readonly files: Files; readonly damaged: nu
       // A replacement that was never named has zeros there, a freed slot nothing.
       if (slot.subarray(0, HEADER_BYTES).some((byte) => byte !== 0)) damaged++;
     } else if (header.generation > (found.get(header.name)?.generation ?? -1))
-      found.set(header.name, { generation: header.generation, content: slot.subarray(HEADER_BYTES) });
+      found.set(header.name, {
+        generation: header.generation,
+        content: slot.subarray(HEADER_BYTES),
+      });
   }
   return { files: new Map([...found].map(([name, { content }]) => [name, content])), damaged };
 }
@@ -79,7 +87,10 @@ function intact<T>(read: () => T): T | undefined {
 }
 
 function readPresent(bytes: Bytes): Present {
-  const cells = [0, 1].flatMap((cell) => intact(() => readCell(bytes.subarray(cell * CELL_BYTES, (cell + 1) * CELL_BYTES))) ?? []);
+  const cells = [0, 1].flatMap(
+    (cell) =>
+      intact(() => readCell(bytes.subarray(cell * CELL_BYTES, (cell + 1) * CELL_BYTES))) ?? [],
+  );
   const newest = cells.sort((a, b) => b.sequence - a.sequence)[0];
   if (newest === undefined) throw new DecodeError('the stored present cannot be read');
   return newest.present;
@@ -100,7 +111,8 @@ function readCommands(bytes: Bytes): unknown[] {
     const record = intact(() => r.bytes());
     if (record === undefined) break;
     const plain = decodePlain(unseal(record, `stored command ${commands.length + 1}`));
-    if (!Array.isArray(plain)) throw new DecodeError(`stored command ${commands.length + 1} is no pair`);
+    if (!Array.isArray(plain))
+      throw new DecodeError(`stored command ${commands.length + 1} is no pair`);
     commands.push({ at: plain[0] as unknown, command: plain[1] as unknown }); // isArray forgets the items' type; the spec is validated as a whole
   }
   return commands;

@@ -3,7 +3,8 @@
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-export const toBase64url = (bytes: Bytes): string => base64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+export const toBase64url = (bytes: Bytes): string =>
+  base64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
 /** Undefined for text that is no base64url. */
 export function fromBase64url(text: string): Bytes | undefined {

@@ -35,16 +35,23 @@ type HowGiven = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
 const BARE: HowGiven = { head: undefined, view: {} };
 
 /** The fragment of a link, without `#`, however long it gets. */
-export function runToFragment(spec: RunSpec, { head, view, bookmarks = [] }: HowGiven = BARE): string {
+export function runToFragment(
+  spec: RunSpec,
+  { head, view, bookmarks = [] }: HowGiven = BARE,
+): string {
   const parts = [PREFIX + toBase64url(deflateSync(encodeRunSpec(spec), { level: 9 }))];
   if (head !== undefined) parts.push(`${HEAD}${head.at}.${head.trace}`);
-  for (const [name, value] of Object.entries(view)) parts.push(`${VIEW}${name}=${encodeURIComponent(value)}`);
+  for (const [name, value] of Object.entries(view))
+    parts.push(`${VIEW}${name}=${encodeURIComponent(value)}`);
   if (bookmarks.length > 0) parts.push(MARKS + bookmarksToText(bookmarks));
   return parts.join('&');
 }
 
 /** The run as JSON, for a file or a report: a command a line. */
-export function runToFile(spec: RunSpec, { head, view, bookmarks = [], state }: HowGiven = BARE): string {
+export function runToFile(
+  spec: RunSpec,
+  { head, view, bookmarks = [], state }: HowGiven = BARE,
+): string {
   const parts: [string, unknown][] = [
     [FILE_MARK, FILE_FORM],
     ['engine', spec.engine],
@@ -55,7 +62,9 @@ export function runToFile(spec: RunSpec, { head, view, bookmarks = [], state }: 
   if (Object.keys(view).length > 0) parts.push(['view', view]);
   if (bookmarks.length > 0) parts.push(['bookmarks', bookmarks]);
   if (state !== undefined) parts.push(['state', state]);
-  const lines = parts.map(([name, value]) => ` ${JSON.stringify(name)}: ${JSON.stringify(value)},\n`);
+  const lines = parts.map(
+    ([name, value]) => ` ${JSON.stringify(name)}: ${JSON.stringify(value)},\n`,
+  );
   const commands = spec.commands.map((command) => `\n  ${JSON.stringify(command)}`).join(',');
   return `{\n${lines.join('')} "commands": [${commands}${commands === '' ? '' : '\n '}]\n}\n`;
 }

@@ -30,14 +30,21 @@ export function checkBookmarks(input: unknown): Checked {
   const parsed = v.safeParse(schema, input);
   if (parsed.success) return { type: 'ok', bookmarks: parsed.output };
   const [issue] = parsed.issues;
-  return { type: 'error', where: ['bookmarks', v.getDotPath(issue) ?? []].flat().join('.'), message: issue.message };
+  return {
+    type: 'error',
+    where: ['bookmarks', v.getDotPath(issue) ?? []].flat().join('.'),
+    message: issue.message,
+  };
 }
 
 export const bookmarksToText = (bookmarks: readonly GivenBookmark[]): string =>
   bookmarks.map(({ at, name }) => `${at}.${encodeURIComponent(name)}`).join(',');
 
 /** @param decode gives undefined for what is no text of a link */
-export function bookmarksFromText(text: string, decode: (text: string) => string | undefined): Checked {
+export function bookmarksFromText(
+  text: string,
+  decode: (text: string) => string | undefined,
+): Checked {
   const given = text.split(',').map((each) => {
     const dot = each.indexOf('.');
     const at = each.slice(0, Math.max(0, dot));

@@ -22,11 +22,22 @@ const spec: RunSpec = {
   commands: [
     { at: 3 * SECOND, command: { type: 'kill', nodes: ['leader'], powerLoss: true } },
     { at: 4 * SECOND, command: { type: 'partition', sides: [['etcd-1'], ['etcd-2', 'etcd-3']] } },
-    { at: 5 * SECOND, command: { type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 0.1 } } },
+    {
+      at: 5 * SECOND,
+      command: { type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 0.1 } },
+    },
     { at: 6 * SECOND, command: { type: 'heal' } },
     {
       at: 6 * SECOND,
-      command: { type: 'start', process: 'p1', client: 'you', argv: ['etcdctl', 'get', 'a'], env: {}, stdin: undefined, columns: 80 },
+      command: {
+        type: 'start',
+        process: 'p1',
+        client: 'you',
+        argv: ['etcdctl', 'get', 'a'],
+        env: {},
+        stdin: undefined,
+        columns: 80,
+      },
     },
   ],
 };
@@ -39,7 +50,10 @@ const given: RunExport = {
 describe('a run that is given away', () => {
   it('comes back from its file and from its link with where it stood and how it was looked at', () => {
     expect(readGivenRun(runToFile(spec, given))).toEqual({ type: 'ok', run: given });
-    expect(readGivenRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({ type: 'ok', run: given });
+    expect(readGivenRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({
+      type: 'ok',
+      run: given,
+    });
     expect(readGivenRun(runToFragment(spec, given))).toEqual({ type: 'ok', run: given });
   });
 
@@ -61,16 +75,26 @@ describe('a run that is given away', () => {
     [`1.a,2.${'b'.repeat(61)}`, 'bookmarks.1.name'],
     [Array.from({ length: 101 }, (_, at) => `${at}.a`).join(','), 'bookmarks'],
   ])('is refused with bookmarks that are none: %#', (marks, where) => {
-    expect(readGivenRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({ type: 'error', where });
+    expect(readGivenRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({
+      type: 'error',
+      where,
+    });
   });
 
   it('has a command a line in its file', () => {
-    expect(runToFile(spec, given).split('\n')[8]).toBe('  {"at":3000000,"command":{"type":"kill","nodes":["leader"],"powerLoss":true}},');
+    expect(runToFile(spec, given).split('\n')[8]).toBe(
+      '  {"at":3000000,"command":{"type":"kill","nodes":["leader"],"powerLoss":true}},',
+    );
   });
 
   it('has no link where it is too long for one', () => {
-    const random = Array.from({ length: 4000 }, (_, i) => ((i * 2654435761) % 2 ** 32).toString(36));
-    const commands = random.map((word, i) => ({ at: i, command: { type: 'kill' as const, nodes: [word], powerLoss: false } }));
+    const random = Array.from({ length: 4000 }, (_, i) =>
+      ((i * 2654435761) % 2 ** 32).toString(36),
+    );
+    const commands = random.map((word, i) => ({
+      at: i,
+      command: { type: 'kill' as const, nodes: [word], powerLoss: false },
+    }));
     const shared = shareRun({ ...spec, commands }, given);
     expect(shared.fragment).toBeUndefined();
     expect(shared.fragmentLength).toBeGreaterThan(LINK_CHARACTERS_MAX);
@@ -85,11 +109,27 @@ describe('a run that is given away', () => {
     ['{"etcd-playground run": 9}', 'etcd-playground run', /form 9/],
     [runToFile(spec).replace('"seed": 42', '"seed": -1'), 'seed (line 4)', /./],
     [runToFile(spec).replace('"seed": 42,', ''), 'seed (line 1)', /./],
-    [runToFile(spec).replace('"nodes":["leader"]', '"nodes":[7]'), 'commands.0.command.nodes.0 (line 7)', /./],
-    [runToFile(spec).replace('"type":"heal"', '"type":"hurt"'), 'commands.3.command.type (line 10)', /./],
-    [runToFile(spec).replace('"at":4000000', '"at":1'), 'commands (line 6)', /times of commands must not fall/],
+    [
+      runToFile(spec).replace('"nodes":["leader"]', '"nodes":[7]'),
+      'commands.0.command.nodes.0 (line 7)',
+      /./,
+    ],
+    [
+      runToFile(spec).replace('"type":"heal"', '"type":"hurt"'),
+      'commands.3.command.type (line 10)',
+      /./,
+    ],
+    [
+      runToFile(spec).replace('"at":4000000', '"at":1'),
+      'commands (line 6)',
+      /times of commands must not fall/,
+    ],
     [runToFile(spec, given).replace('abab', 'ABAB'), 'head.trace (line 6)', /64 digits/],
-    [runToFile(spec, given).replace('"view":"space-time"', '"view":7'), 'view.view (line 7)', /text/],
+    [
+      runToFile(spec, given).replace('"view":"space-time"', '"view":7'),
+      'view.view (line 7)',
+      /text/,
+    ],
   ])('is refused with what is wrong where: %#', (text, where, message) => {
     expect(readGivenRun(text)).toEqual({
       type: 'error',
@@ -108,9 +148,12 @@ describe('a run that is given away', () => {
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
         let text = file;
-        for (const { at, cut, put } of changes) text = text.slice(0, at) + put + text.slice(at + cut);
+        for (const { at, cut, put } of changes)
+          text = text.slice(0, at) + put + text.slice(at + cut);
         const read = readGivenRun(text);
-        return read.type === 'ok' ? readGivenRun(runToFile(read.run.spec, read.run)).type === 'ok' : read.message !== '';
+        return read.type === 'ok'
+          ? readGivenRun(runToFile(read.run.spec, read.run)).type === 'ok'
+          : read.message !== '';
       }),
       { numRuns: 300 },
     );
@@ -119,21 +162,30 @@ describe('a run that is given away', () => {
   it('gives a value whatever the tree of the file has become', () => {
     const tree: unknown = JSON.parse(runToFile(spec, given));
     fc.assert(
-      fc.property(fc.array(fc.nat(8), { minLength: 1, maxLength: 5 }), fc.jsonValue(), (path, put) => {
-        const read = readGivenRun(JSON.stringify(replaced(tree, path, put)));
-        return read.type === 'ok' || read.message !== '';
-      }),
+      fc.property(
+        fc.array(fc.nat(8), { minLength: 1, maxLength: 5 }),
+        fc.jsonValue(),
+        (path, put) => {
+          const read = readGivenRun(JSON.stringify(replaced(tree, path, put)));
+          return read.type === 'ok' || read.message !== '';
+        },
+      ),
       { numRuns: 300 },
     );
   });
 
   it('gives a value whatever the link has become', () => {
     const link = runToFragment(spec, given);
-    const change = fc.record({ at: fc.nat(link.length - 1), cut: fc.nat(3), put: fc.string({ maxLength: 3 }) });
+    const change = fc.record({
+      at: fc.nat(link.length - 1),
+      cut: fc.nat(3),
+      put: fc.string({ maxLength: 3 }),
+    });
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), (changes) => {
         let text = link;
-        for (const { at, cut, put } of changes) text = text.slice(0, at) + put + text.slice(at + cut);
+        for (const { at, cut, put } of changes)
+          text = text.slice(0, at) + put + text.slice(at + cut);
         const read = fragmentToRun(text);
         return read === undefined || read.type === 'ok' || read.message !== '';
       }),
@@ -147,7 +199,10 @@ function replaced(tree: unknown, [first, ...rest]: readonly number[], put: unkno
   if (first === undefined || typeof tree !== 'object' || tree === null) return put;
   const entries = Object.entries(tree);
   const chosen = entries.length === 0 ? -1 : first % entries.length;
-  const next = entries.map(([name, value], i) => [name, i === chosen ? replaced(value, rest, put) : (value as unknown)] as const);
+  const next = entries.map(
+    ([name, value], i) =>
+      [name, i === chosen ? replaced(value, rest, put) : (value as unknown)] as const,
+  );
   return Array.isArray(tree) ? next.map(([, value]) => value) : Object.fromEntries(next);
 }
 
@@ -184,12 +239,16 @@ describe('a link of the first release', () => {
     await page.controller.seek(1_150_000);
     return page;
   }
-  const marksOf = (page: Page): number => page.tape?.filter((item) => item.type === 'mark').length ?? 0;
+  const marksOf = (page: Page): number =>
+    page.tape?.filter((item) => item.type === 'mark').length ?? 0;
 
   it('runs from its instant, with all on its tape that happened before and will', async () => {
     const page = await lecture();
     expect(page.frame).toMatchObject({ now: 1_150_000, head: 3_200_000 });
-    await page.until(() => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false, SECOND);
+    await page.until(
+      () => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false,
+      SECOND,
+    );
     await page.controller.play();
     expect(page.frame.now).toBeGreaterThanOrEqual(1_150_000);
     // An older engine played it: the page says so, and that it comes out the same.
@@ -228,7 +287,10 @@ describe('a link of the first release', () => {
       return read.run;
     };
     expect((await again()).head?.at).toBeGreaterThanOrEqual(1_150_000);
-    await page.until(() => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false, SECOND);
+    await page.until(
+      () => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false,
+      SECOND,
+    );
     const released = fragmentToRun(RELEASED_LINK);
     expect((await again()).head).toEqual(released?.type === 'ok' ? released.run.head : undefined);
   });
@@ -241,7 +303,8 @@ describe('a link of the first release', () => {
       { at: 1_200_000, name: 'Before the cut' },
       { at: 2_000_000, name: 'After it' },
     ];
-    for (const text of [shared.file, shared.fragment ?? '']) expect(readGivenRun(text)).toMatchObject({ type: 'ok', run: { bookmarks } });
+    for (const text of [shared.file, shared.fragment ?? ''])
+      expect(readGivenRun(text)).toMatchObject({ type: 'ok', run: { bookmarks } });
   });
 });
 
@@ -250,14 +313,19 @@ describe('opening a run', () => {
     const page = await stand();
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
     const before = page.frame()?.run;
-    expect(await page.controller.openRun(runToFile(spec).replace('kill', 'kiss'))).toMatchObject({ type: 'error', where: /commands\.0/ });
+    expect(await page.controller.openRun(runToFile(spec).replace('kill', 'kiss'))).toMatchObject({
+      type: 'error',
+      where: /commands\.0/,
+    });
     expect(page.frame()?.run).toEqual(before);
     expect(page.frame()?.headline.type).toBe('leader');
   });
 
   it('plays it from its beginning, in memory, and tells how it was looked at', async () => {
     const page = await stand();
-    expect(await page.controller.openRun(runToFile(spec, { head: undefined, view: { at: '5' } }))).toEqual({ type: 'ok' });
+    expect(
+      await page.controller.openRun(runToFile(spec, { head: undefined, view: { at: '5' } })),
+    ).toEqual({ type: 'ok' });
     expect(page.frame()?.run).toMatchObject({ nodes: 5, seed: 42, storage: 'memory' });
     expect(page.opened).toEqual([{ at: '5' }]);
   });
@@ -272,7 +340,10 @@ describe('opening a run', () => {
   const told = async (file: string): Promise<readonly Notice[]> => {
     const page = await stand();
     await page.controller.openRun(file);
-    await page.tab.passUntil(() => page.notices.some((notice) => notice.type === 'trace-compared'), 2 * SECOND);
+    await page.tab.passUntil(
+      () => page.notices.some((notice) => notice.type === 'trace-compared'),
+      2 * SECOND,
+    );
     return page.notices;
   };
 

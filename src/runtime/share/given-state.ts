@@ -40,5 +40,13 @@ export function givenAsStored({ spec, head, state }: RunExport): StoredRun | und
   const kept = state === undefined ? undefined : stateFromText(state);
   if (kept === undefined || head === undefined || kept.at > head.at) return undefined;
   const present = { now: head.at, played: kept.at, paused: true };
-  return { spec, present, checkpoint: kept, newest: kept, origin: undefined, branches: undefined, takeOver: undefined };
+  return {
+    spec,
+    present,
+    checkpoint: kept,
+    newest: kept,
+    origin: undefined,
+    branches: undefined,
+    takeOver: undefined,
+  };
 }

@@ -15,9 +15,11 @@ export function inflate(bytes: Bytes): Bytes | string {
       parts.push(chunk);
     });
     const CHUNK = 16 * 1024;
-    for (let at = 0; at < bytes.length; at += CHUNK) stream.push(bytes.slice(at, at + CHUNK), at + CHUNK >= bytes.length);
+    for (let at = 0; at < bytes.length; at += CHUNK)
+      stream.push(bytes.slice(at, at + CHUNK), at + CHUNK >= bytes.length);
   } catch (error) {
-    if (error instanceof RangeError) return `the run behind the link is larger than ${RUN_BYTES_MAX / 1024 / 1024} MiB`;
+    if (error instanceof RangeError)
+      return `the run behind the link is larger than ${RUN_BYTES_MAX / 1024 / 1024} MiB`;
     return 'the link is cut off or damaged';
   }
   return concatBytes(parts);

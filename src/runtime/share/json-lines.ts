@@ -13,7 +13,10 @@ const TEXT_MAX = 4 * 1024 * 1024;
 export function lineOfPath(text: string, path: readonly string[]): number | undefined {
   if (text.length > TEXT_MAX || isYamlTooDeep(text)) return undefined;
   const lines = new LineCounter();
-  let node: ParsedNode | null = parseDocument(text, { lineCounter: lines, uniqueKeys: false }).contents;
+  let node: ParsedNode | null = parseDocument(text, {
+    lineCounter: lines,
+    uniqueKeys: false,
+  }).contents;
   let line = node === null ? undefined : lines.linePos(node.range[0]).line;
   for (const name of path) {
     node = childOf(node, name);
@@ -24,7 +27,8 @@ export function lineOfPath(text: string, path: readonly string[]): number | unde
 }
 
 function childOf(node: ParsedNode | null, name: string): ParsedNode | null {
-  if (isMap<ParsedNode, ParsedNode | null>(node)) return node.items.find(({ key }) => isScalar(key) && key.value === name)?.value ?? null;
+  if (isMap<ParsedNode, ParsedNode | null>(node))
+    return node.items.find(({ key }) => isScalar(key) && key.value === name)?.value ?? null;
   if (isSeq<ParsedNode>(node)) return node.items[Number(name)] ?? null;
   return null;
 }

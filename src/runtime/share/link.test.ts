@@ -22,8 +22,14 @@ const spec: RunSpec = {
 
 describe('a run as a link', () => {
   it('comes back from its fragment, also beside other parts', () => {
-    expect(fragmentToRun(runToFragment(spec))).toEqual({ type: 'ok', run: { spec, head: undefined, view: {} } });
-    expect(fragmentToRun(`#theme=dark&${runToFragment(spec)}`)).toEqual({ type: 'ok', run: { spec, head: undefined, view: {} } });
+    expect(fragmentToRun(runToFragment(spec))).toEqual({
+      type: 'ok',
+      run: { spec, head: undefined, view: {} },
+    });
+    expect(fragmentToRun(`#theme=dark&${runToFragment(spec)}`)).toEqual({
+      type: 'ok',
+      run: { spec, head: undefined, view: {} },
+    });
     expect(fragmentToRun('#theme=dark')).toBeUndefined();
   });
 
@@ -51,9 +57,17 @@ describe('a run as a link', () => {
 });
 
 describe('a large run', () => {
-  const command = { type: 'stdin', process: 'p', data: 'x'.repeat(1024 * 1024), end: false } as const;
+  const command = {
+    type: 'stdin',
+    process: 'p',
+    data: 'x'.repeat(1024 * 1024),
+    end: false,
+  } as const;
   const share = (mebibytes: number) =>
-    shareRun({ ...spec, commands: Array.from({ length: mebibytes }, () => ({ at: 0, command })) }, { head: undefined, view: {} });
+    shareRun(
+      { ...spec, commands: Array.from({ length: mebibytes }, () => ({ at: 0, command })) },
+      { head: undefined, view: {} },
+    );
 
   it('opens from its link if it compresses well enough to get one', () => {
     expect(fragmentToRun(share(5).fragment ?? '')?.type).toBe('ok');

@@ -7,7 +7,15 @@ import { profileOf } from '#base/etcd-version.ts';
 import { bookmarksFromText, checkBookmarks } from '#runtime/share/given-bookmarks.ts';
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
-import { FILE_FORM, FILE_MARK, HEAD, MARKS, PREFIX, VIEW, type RunExport } from '#runtime/share/give-run.ts';
+import {
+  FILE_FORM,
+  FILE_MARK,
+  HEAD,
+  MARKS,
+  PREFIX,
+  VIEW,
+  type RunExport,
+} from '#runtime/share/give-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { lineOfPath } from '#runtime/share/json-lines.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
@@ -23,7 +31,10 @@ export type GivenRunResult =
 /** Marks the file of a trace, which carries the run that made it. */
 const TRACE_MARK = 'etcd-playground trace';
 
-const failed = (message: string, where = ''): { readonly type: 'error'; readonly where: string; readonly message: string } => ({
+const failed = (
+  message: string,
+  where = '',
+): { readonly type: 'error'; readonly where: string; readonly message: string } => ({
   type: 'error',
   where,
   message,
@@ -36,7 +47,8 @@ export function readGivenRun(text: string): GivenRunResult {
   if (trimmed.startsWith('{')) return fileToRun(text);
   const hash = trimmed.indexOf('#');
   return (
-    fragmentToRun(trimmed.slice(hash + 1)) ?? failed(`neither a link to a run (…#${PREFIX}…) nor the file of one ({"${FILE_MARK}": …)`)
+    fragmentToRun(trimmed.slice(hash + 1)) ??
+    failed(`neither a link to a run (…#${PREFIX}…) nor the file of one ({"${FILE_MARK}": …)`)
   );
 }
 
@@ -46,7 +58,8 @@ export function fragmentToRun(fragment: string): GivenRunResult | undefined {
   const part = parts.find((p) => p.startsWith(PREFIX));
   if (part === undefined) return undefined;
   const bytes = fromBase64url(part.slice(PREFIX.length));
-  if (bytes === undefined || bytes.length === 0) return failed('the link is cut off or holds characters that do not belong there');
+  if (bytes === undefined || bytes.length === 0)
+    return failed('the link is cut off or holds characters that do not belong there');
   const inflated = inflate(bytes);
   if (typeof inflated === 'string') return failed(inflated);
   const decoded = decodeRunSpec(inflated);
@@ -54,7 +67,9 @@ export function fragmentToRun(fragment: string): GivenRunResult | undefined {
   const stood = parts.find((p) => p.startsWith(HEAD));
   const [at = '', trace = ''] = stood?.slice(HEAD.length).split('.') ?? [];
   const head =
-    stood === undefined ? { type: 'ok' as const, head: undefined } : checkHead({ at: /^\d{1,16}$/.test(at) ? Number(at) : at, trace });
+    stood === undefined
+      ? { type: 'ok' as const, head: undefined }
+      : checkHead({ at: /^\d{1,16}$/.test(at) ? Number(at) : at, trace });
   if (head.type === 'error') return head;
   const view: Record<string, string> = {};
   for (const each of parts.filter((p) => p.startsWith(VIEW))) {
@@ -64,7 +79,8 @@ export function fragmentToRun(fragment: string): GivenRunResult | undefined {
     view[name] = read;
   }
   const marks = parts.find((p) => p.startsWith(MARKS));
-  const marked = marks === undefined ? NO_BOOKMARKS : bookmarksFromText(marks.slice(MARKS.length), fromPercent);
+  const marked =
+    marks === undefined ? NO_BOOKMARKS : bookmarksFromText(marks.slice(MARKS.length), fromPercent);
   return givenRun(decoded.spec, head.head, checkView(view), marked);
 }
 
@@ -80,7 +96,10 @@ function givenRun(
   if (looked.type === 'error') return looked;
   if (marked.type === 'error') return marked;
   const { bookmarks } = marked;
-  return { type: 'ok', run: { spec, head, view: looked.view, ...(bookmarks.length === 0 ? {} : { bookmarks }) } };
+  return {
+    type: 'ok',
+    run: { spec, head, view: looked.view, ...(bookmarks.length === 0 ? {} : { bookmarks }) },
+  };
 }
 
 function fromPercent(text: string): string | undefined {
@@ -94,7 +113,8 @@ function fromPercent(text: string): string | undefined {
 
 /** Reads the text of a file. */
 function fileToRun(text: string): GivenRunResult {
-  if (text.length > FILE_CHARACTERS_MAX) return failed(`the file is longer than ${FILE_CHARACTERS_MAX / 1024 / 1024} Mi characters`);
+  if (text.length > FILE_CHARACTERS_MAX)
+    return failed(`the file is longer than ${FILE_CHARACTERS_MAX / 1024 / 1024} Mi characters`);
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -111,7 +131,9 @@ function fileToRun(text: string): GivenRunResult {
 /** Engines tell a position, some a line too. */
 function lineOfPosition(text: string, message: string): string {
   const position = /at position (\d+)\b(?!.*line)/.exec(message)?.[1];
-  return position === undefined ? '' : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
+  return position === undefined
+    ? ''
+    : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
 }
 
 function readFile(json: unknown): GivenRunResult {
@@ -120,20 +142,34 @@ function readFile(json: unknown): GivenRunResult {
   const { [FILE_MARK]: form, head: stood, view, options, bookmarks, state, ...spec } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
-  if (form !== FILE_FORM) return failed(`form ${JSON.stringify(form)} is not known, this page reads ${FILE_FORM}`, FILE_MARK);
+  if (form !== FILE_FORM)
+    return failed(
+      `form ${JSON.stringify(form)} is not known, this page reads ${FILE_FORM}`,
+      FILE_MARK,
+    );
   const checked = checkSpec(spec, options);
   if (checked.type === 'error') return checked;
   const head = stood === undefined ? { type: 'ok' as const, head: undefined } : checkHead(stood);
   if (head.type === 'error') return head;
   if (state !== undefined && typeof state !== 'string') return failed('must be a text', 'state');
-  const given = givenRun(checked.spec, head.head, checkView(view ?? {}), checkBookmarks(bookmarks ?? []));
-  return given.type === 'error' || state === undefined ? given : { type: 'ok', run: { ...given.run, state } };
+  const given = givenRun(
+    checked.spec,
+    head.head,
+    checkView(view ?? {}),
+    checkBookmarks(bookmarks ?? []),
+  );
+  return given.type === 'error' || state === undefined
+    ? given
+    : { type: 'ok', run: { ...given.run, state } };
 }
 
 /** A run with the options that it says; the others are those of its profile. */
 function checkSpec(spec: object, options: unknown): RunSpecResult {
   if (!isRecord(options)) return failed('must be an object', 'options');
-  return validateRunSpec({ ...spec, options: { ...defaultRunOptions(profileOf(options['profile'])), ...options } });
+  return validateRunSpec({
+    ...spec,
+    options: { ...defaultRunOptions(profileOf(options['profile'])), ...options },
+  });
 }
 
 /**
@@ -146,8 +182,16 @@ function readTraceFile({ run, at, traceHash }: Readonly<Record<string, unknown>>
   if (head.type === 'error') return head;
   const { options, ...spec } = run;
   const checked = checkSpec(spec, options);
-  if (checked.type === 'error') return { ...checked, where: checked.where === '' ? 'run' : `run.${checked.where}` };
-  return { type: 'ok', run: { spec: checked.spec, head: head.head, view: { at: String(head.head.at), time: 'stands' } } };
+  if (checked.type === 'error')
+    return { ...checked, where: checked.where === '' ? 'run' : `run.${checked.where}` };
+  return {
+    type: 'ok',
+    run: {
+      spec: checked.spec,
+      head: head.head,
+      view: { at: String(head.head.at), time: 'stands' },
+    },
+  };
 }
 
 type Failed = ReturnType<typeof failed>;
@@ -155,18 +199,22 @@ type Failed = ReturnType<typeof failed>;
 function checkHead(stood: unknown): { readonly type: 'ok'; readonly head: RunHead } | Failed {
   if (!isRecord(stood)) return failed('must be an object', 'head');
   const { at, trace } = stood;
-  if (typeof at !== 'number' || !Number.isSafeInteger(at) || at < 0) return failed('must be a whole number of microseconds', 'head.at');
-  if (typeof trace !== 'string' || !/^[0-9a-f]{64}$/.test(trace)) return failed('must be 64 digits of lower-case hex', 'head.trace');
+  if (typeof at !== 'number' || !Number.isSafeInteger(at) || at < 0)
+    return failed('must be a whole number of microseconds', 'head.at');
+  if (typeof trace !== 'string' || !/^[0-9a-f]{64}$/.test(trace))
+    return failed('must be 64 digits of lower-case hex', 'head.trace');
   return { type: 'ok', head: { at, trace } };
 }
 
 function checkView(view: unknown): { readonly type: 'ok'; readonly view: ViewOptions } | Failed {
   if (!isRecord(view)) return failed('must be an object', 'view');
   const entries = Object.entries(view);
-  if (entries.length > VIEW_ENTRIES_MAX) return failed(`has more than ${VIEW_ENTRIES_MAX} entries`, 'view');
+  if (entries.length > VIEW_ENTRIES_MAX)
+    return failed(`has more than ${VIEW_ENTRIES_MAX} entries`, 'view');
   const checked: [string, string][] = [];
   for (const [name, value] of entries) {
-    if (!/^[A-Za-z][A-Za-z0-9-]{0,31}$/.test(name)) return failed(`${JSON.stringify(name)} is no name of an entry`, 'view');
+    if (!/^[A-Za-z][A-Za-z0-9-]{0,31}$/.test(name))
+      return failed(`${JSON.stringify(name)} is no name of an entry`, 'view');
     if (typeof value !== 'string' || value.length > VIEW_VALUE_MAX)
       return failed(`must be a text of at most ${VIEW_VALUE_MAX} characters`, `view.${name}`);
     checked.push([name, value]);

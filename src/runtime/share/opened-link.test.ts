@@ -26,7 +26,11 @@ async function openLinkAfter(line: string): Promise<Page> {
 
 it('shows the history from the start, even if the verification has already added checkpoints', async () => {
   const page = await openLinkAfter('play until leader; etcdctl put a 1; sleep 7');
-  const { flights } = await page.controller.history({ from: 0, to: page.frame.now, heartbeats: false });
+  const { flights } = await page.controller.history({
+    from: 0,
+    to: page.frame.now,
+    heartbeats: false,
+  });
   expect(flights.some(({ sentAt }) => sentAt < SECOND)).toBe(true);
 });
 
@@ -46,7 +50,10 @@ it('does not play a paused link while it waits for the seek', async () => {
   await sharer.run('sleep 0.1');
   await sharer.controller.step('event');
   await sharer.until(() => !sharer.frame.playing, SECOND);
-  const { fragment } = await sharer.controller.share({ at: String(sharer.frame.now), time: 'stands' });
+  const { fragment } = await sharer.controller.share({
+    at: String(sharer.frame.now),
+    time: 'stands',
+  });
 
   const page = await new Page(new FakeStorage()).boot(fragment);
   expect(page.frame).toMatchObject({ playing: false, now: 0 });

@@ -13,16 +13,25 @@ import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
  * that is gone, and one with a quote.
  */
 const snapshotOf = (release: string): Uint8Array<ArrayBuffer> =>
-  new Uint8Array(gunzipSync(readFileSync(new URL(`testdata/etcd-${release}.db.gz`, import.meta.url))));
+  new Uint8Array(
+    gunzipSync(readFileSync(new URL(`testdata/etcd-${release}.db.gz`, import.meta.url))),
+  );
 
-const problemOf = (answer: SnapshotAnswer): string => (answer.type === 'error' ? answer.problem : answer.type);
+const problemOf = (answer: SnapshotAnswer): string =>
+  answer.type === 'error' ? answer.problem : answer.type;
 
 describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
   const file = snapshotOf(release);
 
   it('begins a cluster with its newest keys', () => {
     const all = readRealSnapshot(file, EMPTY_BYTES);
-    expect(all).toMatchObject({ type: 'ok', revision: 127, version: release, count: 121, copied: 121 });
+    expect(all).toMatchObject({
+      type: 'ok',
+      revision: 127,
+      version: release,
+      count: 121,
+      copied: 121,
+    });
     if (all.type !== 'ok') return;
     const lines = [
       'etcdctl get greeting',
@@ -40,17 +49,30 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
   });
 
   it('is read by prefix', () => {
-    expect(readRealSnapshot(file, utf8('/registry/pods/web-11'))).toMatchObject({ count: 11, copied: 11 });
-    expect(readRealSnapshot(file, utf8('nothing'))).toMatchObject({ type: 'ok', revision: 127, count: 0, copied: 0 });
+    expect(readRealSnapshot(file, utf8('/registry/pods/web-11'))).toMatchObject({
+      count: 11,
+      copied: 11,
+    });
+    expect(readRealSnapshot(file, utf8('nothing'))).toMatchObject({
+      type: 'ok',
+      revision: 127,
+      count: 0,
+      copied: 0,
+    });
   });
 
   it('may be the database of a member, without a hash', () => {
-    expect(readRealSnapshot(file.subarray(0, -32), EMPTY_BYTES)).toMatchObject({ type: 'ok', count: 121 });
+    expect(readRealSnapshot(file.subarray(0, -32), EMPTY_BYTES)).toMatchObject({
+      type: 'ok',
+      count: 121,
+    });
   });
 
   it('is refused if it is cut off, damaged or none, wherever that is', () => {
     for (let size = 1; size < file.length - 32; size += 997)
-      expect(['cut-off', 'no-snapshot']).toContain(problemOf(readRealSnapshot(file.subarray(0, size), EMPTY_BYTES)));
+      expect(['cut-off', 'no-snapshot']).toContain(
+        problemOf(readRealSnapshot(file.subarray(0, size), EMPTY_BYTES)),
+      );
     const changed = file.slice();
     changed[20_000] = (changed[20_000] ?? 0) ^ 1;
     expect(problemOf(readRealSnapshot(changed, EMPTY_BYTES))).toBe('wrong-hash');
@@ -75,7 +97,9 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
     for (let at = 0; at < database.length; at += 211) {
       const changed = database.slice();
       changed.fill(0xff, at, at + 8);
-      expect(['ok', 'damaged', 'cut-off', 'no-snapshot']).toContain(problemOf(readRealSnapshot(changed, EMPTY_BYTES)));
+      expect(['ok', 'damaged', 'cut-off', 'no-snapshot']).toContain(
+        problemOf(readRealSnapshot(changed, EMPTY_BYTES)),
+      );
     }
   });
 });
@@ -85,7 +109,9 @@ describe('a large snapshot', () => {
     // The pods come in the order of their numbers, and stand in that of their names.
     const answer = readRealSnapshot(snapshotOf('3.5'), utf8('/registry/'));
     if (answer.type !== 'ok') throw new Error(answer.problem);
-    const keys = [...answer.text.matchAll(/"key":"([^"]+)"/g)].map(([, key = '']) => Buffer.from(key, 'base64').toString());
+    const keys = [...answer.text.matchAll(/"key":"([^"]+)"/g)].map(([, key = '']) =>
+      Buffer.from(key, 'base64').toString(),
+    );
     expect(keys).toHaveLength(119);
     expect(keys).toEqual(keys.toSorted());
   });

@@ -7,9 +7,23 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { BoltError, BoltFile, type Pair } from '#base/files/bolt.ts';
-import { compareBytes, EMPTY_BYTES, equalBytes, fromUtf8, textOfBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
+import {
+  compareBytes,
+  EMPTY_BYTES,
+  equalBytes,
+  fromUtf8,
+  textOfBytes,
+  toHex,
+  utf8,
+  type Bytes,
+} from '#base/bytes.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
-import { COPY_BYTES_MAX, COPY_KEYS_MAX, type SnapshotAnswer, type SnapshotProblem } from '#protocol/data/snapshot.ts';
+import {
+  COPY_BYTES_MAX,
+  COPY_KEYS_MAX,
+  type SnapshotAnswer,
+  type SnapshotProblem,
+} from '#protocol/data/snapshot.ts';
 
 /** A database is a whole number of sectors: what is left over behind them is the hash. */
 const SECTOR_BYTES = 512;
@@ -20,7 +34,11 @@ const KEY_TAG = 10;
 /** Field 5, bytes. */
 const VALUE_TAG = 42;
 
-const failed = (problem: SnapshotProblem, detail: string): SnapshotAnswer => ({ type: 'error', problem, detail });
+const failed = (problem: SnapshotProblem, detail: string): SnapshotAnswer => ({
+  type: 'error',
+  problem,
+  detail,
+});
 
 /** @param prefix only keys that begin so; empty: all */
 export function readRealSnapshot(file: Bytes, prefix: Bytes): SnapshotAnswer {
@@ -30,11 +48,13 @@ export function readRealSnapshot(file: Bytes, prefix: Bytes): SnapshotAnswer {
     if (left !== 0 && left !== HASH_BYTES) return failed('cut-off', `${file.length} bytes`);
     if (left === HASH_BYTES) {
       const [stored, actual] = [file.subarray(-HASH_BYTES), sha256(file.subarray(0, -HASH_BYTES))];
-      if (!equalBytes(stored, actual)) return failed('wrong-hash', `${toHex(stored)}, ${toHex(actual)}`);
+      if (!equalBytes(stored, actual))
+        return failed('wrong-hash', `${toHex(stored)}, ${toHex(actual)}`);
     }
     return answerOf(bolt, prefix);
   } catch (error) {
-    if (error instanceof BoltError) return failed(error.kind === 'no-database' ? 'no-snapshot' : error.kind, error.message);
+    if (error instanceof BoltError)
+      return failed(error.kind === 'no-database' ? 'no-snapshot' : error.kind, error.message);
     if (error instanceof WireError) return failed('damaged', error.message);
     throw error;
   }
@@ -97,10 +117,16 @@ function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotAnswer {
   const members = Array.from(bolt.bucket(utf8('members')));
   // Every etcd that has started has a member.
   if (!isFound && members.length === 0) return failed('no-snapshot', 'no keys and no members');
-  const [cluster] = Array.from(bolt.bucket(utf8('cluster'))).filter(({ key }) => fromUtf8(key) === 'clusterVersion');
-  const version = cluster === undefined ? '' : fromUtf8(cluster.value).split('.').slice(0, 2).join('.');
+  const [cluster] = Array.from(bolt.bucket(utf8('cluster'))).filter(
+    ({ key }) => fromUtf8(key) === 'clusterVersion',
+  );
+  const version =
+    cluster === undefined ? '' : fromUtf8(cluster.value).split('.').slice(0, 2).join('.');
   const copy = copiedKeys({
-    keys: firstOf(newest.values(), COPY_KEYS_MAX).map(({ key, value }) => ({ key, value: valueIn(value) })),
+    keys: firstOf(newest.values(), COPY_KEYS_MAX).map(({ key, value }) => ({
+      key,
+      value: valueIn(value),
+    })),
     bytesMax: COPY_BYTES_MAX,
     voters: members.filter(({ value }) => !fromUtf8(value).includes('"isLearner":true')).length,
     version,

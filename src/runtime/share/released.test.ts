@@ -17,7 +17,11 @@ function browserWith(session: string): FakeStorage {
   const run = 'etcd-playground/main/run/';
   return new FakeStorage(
     new Map(),
-    new Map([...files].flatMap(([path, bytes]) => (path.startsWith(run) ? [[path.slice(run.length), bytes] as const] : []))),
+    new Map(
+      [...files].flatMap(([path, bytes]) =>
+        path.startsWith(run) ? [[path.slice(run.length), bytes] as const] : [],
+      ),
+    ),
   );
 }
 
@@ -45,51 +49,68 @@ async function answer(page: Page, line: string): Promise<string> {
   return page.output('second').slice(before);
 }
 
-describe.each(ENGINES)('what the first released page stored, met by $engine', ({ version, isOther }) => {
-  const reopen = async (session: string): Promise<Page> => {
-    setEngine(version, { isOther });
-    const page = await new Page(browserWith(session)).boot();
-    const older = version === RELEASED ? {} : { older: 'goes-on' };
-    expect(page.notices).toEqual([{ type: 'restored', now: page.frame.now, ...older }]);
-    return page;
-  };
+describe.each(ENGINES)(
+  'what the first released page stored, met by $engine',
+  ({ version, isOther }) => {
+    const reopen = async (session: string): Promise<Page> => {
+      setEngine(version, { isOther });
+      const page = await new Page(browserWith(session)).boot();
+      const older = version === RELEASED ? {} : { older: 'goes-on' };
+      expect(page.notices).toEqual([{ type: 'restored', now: page.frame.now, ...older }]);
+      return page;
+    };
 
-  it('keeps the instant, keys, leases, users, members, branches, bookmarks, files and what runs in a terminal', async () => {
-    const page = await reopen('everything');
-    expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
-    expect(page.branches).toMatchObject([{ head: 379_610_000 }, { forkedAt: 366_501_000, current: true }]);
-    expect(page.bookmarks).toMatchObject([{ name: 'Bookmark 1', at: 334_100_000, here: true }]);
-    await page.controller.play();
-    const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`)).trim().split('\n');
-    expect(keys).toHaveLength(32); // key/1 to key/30 without the deleted one, after, branch and session
-    expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
-    expect(await answer(page, `${ROOT} lease timetolive $(cat lease.txt) --keys`)).toMatch(
-      /remaining\([23]\d{3}s\), attached keys\(\[session\]\)/,
-    );
-    expect(await answer(page, `${ROOT} user list`)).toBe('ann\nroot\n');
-    expect(await answer(page, 'etcdctl --user ann:pass put key/1 x')).toContain('permission denied');
-    expect(await answer(page, `${ROOT} member list`)).toMatch(/etcd-4, .*, true\n/);
-    // The watch that ran when the tab was closed still does.
-    await answer(page, `${ROOT} put key/1 seen`);
-    await page.until(() => page.output().includes('seen'), 10 * SECOND);
-  });
+    it('keeps the instant, keys, leases, users, members, branches, bookmarks, files and what runs in a terminal', async () => {
+      const page = await reopen('everything');
+      expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
+      expect(page.branches).toMatchObject([
+        { head: 379_610_000 },
+        { forkedAt: 366_501_000, current: true },
+      ]);
+      expect(page.bookmarks).toMatchObject([{ name: 'Bookmark 1', at: 334_100_000, here: true }]);
+      await page.controller.play();
+      const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`))
+        .trim()
+        .split('\n');
+      expect(keys).toHaveLength(32); // key/1 to key/30 without the deleted one, after, branch and session
+      expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
+      expect(await answer(page, `${ROOT} lease timetolive $(cat lease.txt) --keys`)).toMatch(
+        /remaining\([23]\d{3}s\), attached keys\(\[session\]\)/,
+      );
+      expect(await answer(page, `${ROOT} user list`)).toBe('ann\nroot\n');
+      expect(await answer(page, 'etcdctl --user ann:pass put key/1 x')).toContain(
+        'permission denied',
+      );
+      expect(await answer(page, `${ROOT} member list`)).toMatch(/etcd-4, .*, true\n/);
+      // The watch that ran when the tab was closed still does.
+      await answer(page, `${ROOT} put key/1 seen`);
+      await page.until(() => page.output().includes('seen'), 10 * SECOND);
+    });
 
-  it('keeps what a loop had put when the tab was closed in the middle of it, at the fastest pace', async () => {
-    const page = await reopen('loop');
-    expect(Number(await answer(page, 'etcdctl get loop/ --prefix --keys-only | grep -c loop'))).toBeGreaterThan(40);
-  });
+    it('keeps what a loop had put when the tab was closed in the middle of it, at the fastest pace', async () => {
+      const page = await reopen('loop');
+      expect(
+        Number(await answer(page, 'etcdctl get loop/ --prefix --keys-only | grep -c loop')),
+      ).toBeGreaterThan(40);
+    });
 
-  it('keeps a division, a member that is down, a slow disk and a fast clock', async () => {
-    const page = await reopen('divided');
-    expect(page.frame.now).toBe(161_300_000);
-    expect(page.frame.members.map(({ name, life }) => [name, life]).at(-1)).toEqual(['etcd-5', 'dead']);
-    await page.controller.play();
-    const status = await answer(page, 'play status');
-    for (const fault of ['partition', 'disk', 'clock']) expect(status).toContain(fault);
-    await answer(page, 'play heal --all; play restart etcd-5; play until "leader" --within 30s');
-    expect(await answer(page, 'etcdctl put after 1; etcdctl get before --print-value-only')).toBe('OK\n1\n');
-  });
-});
+    it('keeps a division, a member that is down, a slow disk and a fast clock', async () => {
+      const page = await reopen('divided');
+      expect(page.frame.now).toBe(161_300_000);
+      expect(page.frame.members.map(({ name, life }) => [name, life]).at(-1)).toEqual([
+        'etcd-5',
+        'dead',
+      ]);
+      await page.controller.play();
+      const status = await answer(page, 'play status');
+      for (const fault of ['partition', 'disk', 'clock']) expect(status).toContain(fault);
+      await answer(page, 'play heal --all; play restart etcd-5; play until "leader" --within 30s');
+      expect(await answer(page, 'etcdctl put after 1; etcdctl get before --print-value-only')).toBe(
+        'OK\n1\n',
+      );
+    });
+  },
+);
 
 it('what the first released page stored is carried over, wherever the tab ends on the way', async () => {
   setEngine(RELEASED);
@@ -97,7 +118,9 @@ it('what the first released page stored is carried over, wherever the tab ends o
   const moments = [storage.copy()];
   storage.onWrite = () => void moments.push(storage.copy());
   const page = await new Page(storage).boot();
-  expect(moments.map(({ records, firstForm }) => [records.size > 0, firstForm.size > 0]).slice(0, 3)).toEqual([
+  expect(
+    moments.map(({ records, firstForm }) => [records.size > 0, firstForm.size > 0]).slice(0, 3),
+  ).toEqual([
     [false, true],
     [true, true],
     [true, false],
@@ -114,15 +137,28 @@ it('what the first released page stored is carried over, wherever the tab ends o
 
 it('the run file and the links of the first released page are read, and hold the same run', () => {
   const text = (name: string): string => readFileSync(new URL(name, FOLDER), 'utf8');
-  const { stands, runs } = JSON.parse(text('everything.links.json')) as Record<'stands' | 'runs', string>; // as it was recorded
-  const [file, ...links] = [text('everything.run.json'), `#${stands}`, `#${runs}`].map(readGivenRun);
-  expect(file).toMatchObject({ type: 'ok', run: { head: { at: 460_105_000 }, spec: { engine: '8', seed: 42 } } });
+  const { stands, runs } = JSON.parse(text('everything.links.json')) as Record<
+    'stands' | 'runs',
+    string
+  >; // as it was recorded
+  const [file, ...links] = [text('everything.run.json'), `#${stands}`, `#${runs}`].map(
+    readGivenRun,
+  );
+  expect(file).toMatchObject({
+    type: 'ok',
+    run: { head: { at: 460_105_000 }, spec: { engine: '8', seed: 42 } },
+  });
   for (const link of links)
-    expect(link).toMatchObject({ type: 'ok', run: file?.type === 'ok' ? { spec: file.run.spec, head: file.run.head } : {} });
+    expect(link).toMatchObject({
+      type: 'ok',
+      run: file?.type === 'ok' ? { spec: file.run.spec, head: file.run.head } : {},
+    });
 });
 
 it('the links to scenarios that pages gave away open just before what they show', () => {
-  const links = JSON.parse(readFileSync(new URL('scenarios.links.json', FOLDER), 'utf8')) as Readonly<Record<string, string>>; // as they were
+  const links = JSON.parse(
+    readFileSync(new URL('scenarios.links.json', FOLDER), 'utf8'),
+  ) as Readonly<Record<string, string>>; // as they were
   expect(Object.keys(links)).toHaveLength(9);
   for (const link of Object.values(links)) {
     const read = readGivenRun(`#${link}`);

@@ -35,5 +35,7 @@ export async function compareGiven(
   const hash = await replay(head.at).catch(() => 'failed');
   if (hash === undefined) return undefined;
   const same = hash === head.trace;
-  return same && made === ENGINE_VERSION ? undefined : { type: 'trace-compared', same, at: head.at, made };
+  return same && made === ENGINE_VERSION
+    ? undefined
+    : { type: 'trace-compared', same, at: head.at, made };
 }

@@ -86,10 +86,18 @@ class Kept {
  * did not fit), `events`
  * @throws Error if the run alone is too large for a file
  */
-export async function traceJson(environment: ReplayEnvironment, spec: RunSpec, at: number): Promise<string> {
+export async function traceJson(
+  environment: ReplayEnvironment,
+  spec: RunSpec,
+  at: number,
+): Promise<string> {
   const kept = new Kept();
   const run: RunSpec = { ...spec, commands: spec.commands.filter((command) => command.at <= at) };
-  const sim = Simulator.begin({ spec: run, programs: environment.programs, sink: { block: (bytes) => kept.add(bytes) } });
+  const sim = Simulator.begin({
+    spec: run,
+    programs: environment.programs,
+    sink: { block: (bytes) => kept.add(bytes) },
+  });
   const host = new InProcessHost(environment.memberKind);
   const until: SimTime = simTime(at);
   let turn = environment.now();

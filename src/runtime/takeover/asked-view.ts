@@ -8,17 +8,25 @@ import type { DecisionPrompt, LogPlace } from '#protocol/takeover.ts';
 
 /** What a message says of a log. */
 function placeOf(message: Message): LogPlace {
-  if (message.type === 'MsgSnap') return { index: message.snapshot.index, term: message.snapshot.term };
-  return { index: 'index' in message ? message.index : 0, term: 'logTerm' in message ? message.logTerm : 0 };
+  if (message.type === 'MsgSnap')
+    return { index: message.snapshot.index, term: message.snapshot.term };
+  return {
+    index: 'index' in message ? message.index : 0,
+    term: 'logTerm' in message ? message.logTerm : 0,
+  };
 }
 
-export function askedView({ event, kind, message, standing, choices }: PendingDecision, actorNames: ActorNames): DecisionPrompt {
+export function askedView(
+  { event, kind, message, standing, choices }: PendingDecision,
+  actorNames: ActorNames,
+): DecisionPrompt {
   const { status, raft } = standing;
   const nameOf = (id: bigint): string => actorNames.nodeName(nodeId(id));
   const known = (id: bigint): string | undefined => (id === NO_NODE ? undefined : nameOf(id));
   const isAnswer = message.type === 'MsgAppResp' && !message.reject;
   const votes = raft.votes.flatMap(({ id, granted }) => (granted === true ? [id] : []));
-  const isVote = (message.type === 'MsgVoteResp' || message.type === 'MsgPreVoteResp') && !message.reject;
+  const isVote =
+    (message.type === 'MsgVoteResp' || message.type === 'MsgPreVoteResp') && !message.reject;
   if (isVote && !votes.includes(message.from)) votes.push(message.from);
   return {
     event,
@@ -26,7 +34,8 @@ export function askedView({ event, kind, message, standing, choices }: PendingDe
     from: nameOf(message.from),
     term: message.term,
     place: placeOf(message),
-    entries: message.type === 'MsgApp' ? message.entries.map(({ index, term }) => ({ index, term })) : [],
+    entries:
+      message.type === 'MsgApp' ? message.entries.map(({ index, term }) => ({ index, term })) : [],
     self: {
       term: status.term,
       vote: known(status.vote),
@@ -35,7 +44,14 @@ export function askedView({ event, kind, message, standing, choices }: PendingDe
       commit: status.commit,
     },
     others: raft.progress.flatMap(({ id, match, learner }) =>
-      learner ? [] : [{ name: nameOf(id), index: isAnswer && id === message.from ? Math.max(match, message.index) : match }],
+      learner
+        ? []
+        : [
+            {
+              name: nameOf(id),
+              index: isAnswer && id === message.from ? Math.max(match, message.index) : match,
+            },
+          ],
     ),
     votes: votes.map(nameOf),
     majority: Math.floor(status.voters.length / 2) + 1,

@@ -14,7 +14,8 @@ export function takeoverControls(session: Session): TakeoverControls {
       session.turn(() => {
         const wasAsked = session.decider?.isAsked === true;
         session.handBack();
-        if (wasAsked && session.run !== undefined && session.travel.looking === undefined) session.resume(session.run);
+        if (wasAsked && session.run !== undefined && session.travel.looking === undefined)
+          session.resume(session.run);
       }),
   };
 }

@@ -21,7 +21,9 @@ play run 10s
 
 async function open(): Promise<Page> {
   const page = await new Page(new FakeStorage(), { readingMicros: 20 }).boot();
-  expect(await page.controller.openFile('split.play', new TextEncoder().encode(SPLIT), 'main')).toEqual({ type: 'ok' });
+  expect(
+    await page.controller.openFile('split.play', new TextEncoder().encode(SPLIT), 'main'),
+  ).toEqual({ type: 'ok' });
   await page.controller.setSpeed({ type: 'fastest' });
   return page;
 }
@@ -38,7 +40,8 @@ const answer = async (page: Page, decision: ManualAction): Promise<void> => {
   await page.controller.decide((await asked(page)).event, decision);
 };
 
-const ended = (page: Page): Promise<number> => page.until(() => page.frame.now >= 3 * SECOND, 60 * SECOND);
+const ended = (page: Page): Promise<number> =>
+  page.until(() => page.frame.now >= 3 * SECOND, 60 * SECOND);
 const broken = (page: Page): readonly string[] =>
   page.frame.safety.flatMap(({ property, state }) => (state === 'violated' ? [property] : []));
 
@@ -58,11 +61,21 @@ describe('a member that a person decides for', () => {
     expect(page.frame.now - now).toBeLessThanOrEqual(1);
     await answer(page, { does: 'grant' });
     expect((await asked(page)).self.vote).toBe(first.from);
-    expect(page.takeover?.last).toMatchObject({ isRight: true, own: { does: 'grant' }, reason: 'free', risk: undefined });
+    expect(page.takeover?.last).toMatchObject({
+      isRight: true,
+      own: { does: 'grant' },
+      reason: 'free',
+      risk: undefined,
+    });
     await answer(page, { does: 'grant' });
     expect(page.takeover).toMatchObject({
       answers: 2,
-      last: { isRight: false, own: { does: 'refuse' }, reason: 'voted-for-other', risk: 'election-safety' },
+      last: {
+        isRight: false,
+        own: { does: 'refuse' },
+        reason: 'voted-for-other',
+        risk: 'election-safety',
+      },
     });
   });
 
@@ -73,7 +86,10 @@ describe('a member that a person decides for', () => {
       if (member !== undefined) await page.controller.takeOver(member);
       const answers = new Set<number>();
       while (page.frame.now < 3 * SECOND) {
-        await page.until(() => page.takeover?.asked !== undefined || page.frame.now >= 3 * SECOND, 60 * SECOND);
+        await page.until(
+          () => page.takeover?.asked !== undefined || page.frame.now >= 3 * SECOND,
+          60 * SECOND,
+        );
         const question = page.takeover?.asked;
         if (question === undefined) continue;
         answers.add(question.event);
@@ -116,9 +132,14 @@ describe('a member that a person decides for', () => {
   });
 
   it('is handed over by a lesson, whose goals are reached by right answers alone', async () => {
-    const text = readFileSync(new URL('../../../content/lessons/22m-you-are-the-member.play', import.meta.url), 'utf8');
+    const text = readFileSync(
+      new URL('../../../content/lessons/22m-you-are-the-member.play', import.meta.url),
+      'utf8',
+    );
     const page = await new Page(new FakeStorage()).boot();
-    expect(await page.controller.openLesson('22m-you-are-the-member', text, 0)).toEqual({ type: 'ok' });
+    expect(await page.controller.openLesson('22m-you-are-the-member', text, 0)).toEqual({
+      type: 'ok',
+    });
     const counts: number[] = [];
     for (const member of ['etcd-3', 'etcd-3', 'etcd-1']) {
       const stands = (): boolean => page.lesson?.phase === 'standing';
@@ -127,7 +148,8 @@ describe('a member that a person decides for', () => {
         expect(page.takeover?.member).toBe(member);
         counts[page.lesson?.beat ?? 0] = answers;
         // The member's own step: what a right answer is.
-        if (page.takeover?.asked !== undefined) await page.controller.decide(page.takeover.asked.event, undefined);
+        if (page.takeover?.asked !== undefined)
+          await page.controller.decide(page.takeover.asked.event, undefined);
       }
       expect(page.frame.safe).toBe(true);
       await page.controller.nextStep();

@@ -87,7 +87,14 @@ export class Takeover implements Decider {
     }
     const risk = isOwn ? undefined : guaranteeAtRisk(kind, chosen, own, message, standing);
     const asked = askedView(question, run.actorNames);
-    this.#last = { asked, chosen, isRight: isOwn && chosen !== undefined, own: own.decision, reason: own.reason, risk };
+    this.#last = {
+      asked,
+      chosen,
+      isRight: isOwn && chosen !== undefined,
+      own: own.decision,
+      reason: own.reason,
+      risk,
+    };
     this.#answered.add(event);
     this.#question = undefined;
     this.#answers++;

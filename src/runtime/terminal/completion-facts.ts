@@ -24,18 +24,36 @@ export function completionFacts(run: ReadableRun, terminal: string): CompletionF
     profile: newestRelease(core),
     keys: async (prefix) => (alive === undefined ? [] : keysOf(run, alive.name, prefix)),
     files: (folder) => {
-      const listed = core.files.do({ type: 'list', path: resolvePath(folder, run.terminals.folderOf(terminal)) });
-      return listed.type === 'names' && listed.folder ? listed.entries.map((entry) => (entry.folder ? `${entry.name}/` : entry.name)) : [];
+      const listed = core.files.do({
+        type: 'list',
+        path: resolvePath(folder, run.terminals.folderOf(terminal)),
+      });
+      return listed.type === 'names' && listed.folder
+        ? listed.entries.map((entry) => (entry.folder ? `${entry.name}/` : entry.name))
+        : [];
     },
   };
 }
 
-async function keysOf(run: ReadableRun, member: string, prefix: string): Promise<readonly string[]> {
+async function keysOf(
+  run: ReadableRun,
+  member: string,
+  prefix: string,
+): Promise<readonly string[]> {
   const key = prefix === '' ? Uint8Array.of(0) : utf8(prefix);
   const rangeEnd = prefixEnd(utf8(prefix));
-  const { keys } = await readRange(run, { type: 'range', member, key, rangeEnd, revision: 0, limit: KEYS_MAX });
+  const { keys } = await readRange(run, {
+    type: 'range',
+    member,
+    key,
+    rangeEnd,
+    revision: 0,
+    limit: KEYS_MAX,
+  });
   // An argument cannot contain a NUL, and a leading dash would make it a flag.
   const texts = keys.map((stored) => textOfBytes(stored.key)).filter((text) => !/^-|\0/.test(text));
   // Only the special characters are quoted, so that the word still starts with the typed prefix.
-  return texts.map((text) => text.replace(/[^\p{L}\p{N}_./:@%+=,-]+/gu, (special) => shellWord(bytesOfText(special))));
+  return texts.map((text) =>
+    text.replace(/[^\p{L}\p{N}_./:@%+=,-]+/gu, (special) => shellWord(bytesOfText(special))),
+  );
 }

@@ -7,7 +7,8 @@ const FACTS: CompletionFacts = {
   endpoints: ['127.0.0.1:2379', '127.0.0.1:2479'],
   profile: '3.5',
   keys: (prefix) => Promise.resolve(['foo', 'food', 'bar'].filter((key) => key.startsWith(prefix))),
-  files: (folder) => (folder === '' ? ['backup.db', 'etcd-1.etcd/'] : folder === '/tmp/' ? ['x'] : []),
+  files: (folder) =>
+    folder === '' ? ['backup.db', 'etcd-1.etcd/'] : folder === '/tmp/' ? ['x'] : [],
 };
 
 /** The line with `|` where the cursor is, and what comes of it. */
@@ -27,7 +28,10 @@ describe('completion', () => {
     ['etcdctl get fo|', ['etcdctl get foo', 'etcdctl get food']],
     ['etcdctl put b|', ['etcdctl put bar']],
     ['etcdctl --endpoints=127.0.0.1:24|', ['etcdctl --endpoints=127.0.0.1:2479']],
-    ['etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:24|', ['etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:2479']],
+    [
+      'etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:24|',
+      ['etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:2479'],
+    ],
     ['export ETCDCTL_ENDPOINTS=127.0.0.1:24|', ['export ETCDCTL_ENDPOINTS=127.0.0.1:2479']],
     ['play kil|', ['play kill']],
     ['play kill etcd-1,etcd-|', ['play kill etcd-1,etcd-1', 'play kill etcd-1,etcd-2']],

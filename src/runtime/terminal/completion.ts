@@ -31,27 +31,41 @@ const WRAPPERS = new Set(['sudo', 'time', 'nohup', 'exec', 'xargs']);
 const ROLES = ['leader', 'followers', 'all'];
 
 /** The words of the simple command that the cursor is in, up to it; the last is the one to go on with. */
-function wordsAt(line: string, cursor: number): { readonly words: readonly string[]; readonly from: number } {
+function wordsAt(
+  line: string,
+  cursor: number,
+): { readonly words: readonly string[]; readonly from: number } {
   const before = line.slice(0, cursor);
-  const start = Math.max(...['|', ';', '&', '(', '`', '\n'].map((mark) => before.lastIndexOf(mark))) + 1;
+  const start =
+    Math.max(...['|', ';', '&', '(', '`', '\n'].map((mark) => before.lastIndexOf(mark))) + 1;
   const words = before
     .slice(start)
     .split(/\s+/)
     .filter((word, i, all) => word !== '' || i === all.length - 1);
   let first = 0;
-  while (first < words.length - 1 && (/^\w+=/.test(words[first] ?? '') || WRAPPERS.has(words[first] ?? ''))) first++;
+  while (
+    first < words.length - 1 &&
+    (/^\w+=/.test(words[first] ?? '') || WRAPPERS.has(words[first] ?? ''))
+  )
+    first++;
   const word = words.at(-1) ?? '';
   return { words: words.slice(first), from: cursor - word.length };
 }
 
 /** Completes the word that ends at `cursor`. */
-export async function completeLine(line: string, cursor: number, facts: CompletionFacts): Promise<Completion> {
+export async function completeLine(
+  line: string,
+  cursor: number,
+  facts: CompletionFacts,
+): Promise<Completion> {
   const { words, from } = wordsAt(line, cursor);
   const word = words.at(-1) ?? '';
   const found = await candidates(words, word, facts);
   // What stands before a `=` or a `,` belongs to the same word and stays.
   const stem = found.stem;
-  const unique = [...new Set(found.words.filter((each) => each.startsWith(word.slice(stem))))].sort();
+  const unique = [
+    ...new Set(found.words.filter((each) => each.startsWith(word.slice(stem)))),
+  ].sort();
   return { from: from + stem, words: unique.slice(0, CHOICES_MAX) };
 }
 
@@ -61,16 +75,32 @@ interface Candidates {
   readonly words: readonly string[];
 }
 
-async function candidates(words: readonly string[], word: string, facts: CompletionFacts): Promise<Candidates> {
+async function candidates(
+  words: readonly string[],
+  word: string,
+  facts: CompletionFacts,
+): Promise<Candidates> {
   const [command = ''] = words;
   if (words.length <= 1 && !word.includes('/'))
-    return { stem: 0, words: ['play', 'at', ...facts.programs, ...Object.keys(TOOLS), ...Object.keys(SHELL_COMMANDS)] };
+    return {
+      stem: 0,
+      words: [
+        'play',
+        'at',
+        ...facts.programs,
+        ...Object.keys(TOOLS),
+        ...Object.keys(SHELL_COMMANDS),
+      ],
+    };
   const value = /^(--endpoints=|--endpoint=|\w+=)(?:.*,)?/.exec(word)?.[0];
-  if (value !== undefined && /ENDPOINT|--endpoint/.test(value)) return { stem: value.length, words: facts.endpoints };
-  if (words.at(-2) === '--endpoints') return { stem: word.lastIndexOf(',') + 1, words: facts.endpoints };
+  if (value !== undefined && /ENDPOINT|--endpoint/.test(value))
+    return { stem: value.length, words: facts.endpoints };
+  if (words.at(-2) === '--endpoints')
+    return { stem: word.lastIndexOf(',') + 1, words: facts.endpoints };
   if (command === 'play') return playWords(words, word, facts);
   if (command === 'at') {
-    if (words.length === 2) return { stem: 0, words: [...facts.members, ...ROLES].map((name) => `${name}:`) };
+    if (words.length === 2)
+      return { stem: 0, words: [...facts.members, ...ROLES].map((name) => `${name}:`) };
     return candidates(words.slice(2), word, facts);
   }
   if (command === 'etcdctl') return etcdctlCandidates(words, word, facts);
@@ -83,12 +113,17 @@ function playWords(words: readonly string[], word: string, facts: CompletionFact
   return { stem: word.lastIndexOf(',') + 1, words: [...facts.members, ...ROLES] };
 }
 
-async function etcdctlCandidates(words: readonly string[], word: string, facts: CompletionFacts): Promise<Candidates> {
+async function etcdctlCandidates(
+  words: readonly string[],
+  word: string,
+  facts: CompletionFacts,
+): Promise<Candidates> {
   const args = words.slice(1, -1).filter((each) => !each.startsWith('-'));
   const { commands, flags } = etcdctlWords(facts.profile, args);
   if (word.startsWith('-')) return { stem: 0, words: flags.map((flag) => `--${flag}`) };
   if (commands.length > 0) return { stem: 0, words: commands };
-  if (args.length === 1 && KEY_COMMANDS.has(args[0] ?? '')) return { stem: 0, words: await facts.keys(word) };
+  if (args.length === 1 && KEY_COMMANDS.has(args[0] ?? ''))
+    return { stem: 0, words: await facts.keys(word) };
   return fileWords(word, facts);
 }
 

@@ -54,7 +54,9 @@ interface Terminal {
 }
 
 /** What takes the place of the present run. */
-export type NextRun = { readonly type: 'options'; readonly options: RunOptionsInput } | { readonly type: 'spec'; readonly spec: RunSpec };
+export type NextRun =
+  | { readonly type: 'options'; readonly options: RunOptionsInput }
+  | { readonly type: 'spec'; readonly spec: RunSpec };
 
 /**
  * What terminals run lines with. It is larger than a cluster, and is there when somebody types
@@ -95,9 +97,11 @@ export class Terminals {
 
   /** For the world's listener. */
   output(process: string, stderr: boolean, data: Bytes): void {
-    for (const { session } of this.#terminals.values()) if (session.output(process, stderr, data)) return;
+    for (const { session } of this.#terminals.values())
+      if (session.output(process, stderr, data)) return;
     const name = terminalOf(process);
-    if (this.#terminals.get(name)?.foreground?.adopted === process) this.#say(name, stderr, fromUtf8(data));
+    if (this.#terminals.get(name)?.foreground?.adopted === process)
+      this.#say(name, stderr, fromUtf8(data));
   }
 
   /** For the world's listener: members that run in a shell write their log there. */
@@ -132,7 +136,8 @@ export class Terminals {
   get nextAwaited(): number | undefined {
     let first: number | undefined;
     for (const wait of this.waits()) {
-      const at = wait.type === 'time' ? wait.at : wait.type === 'condition' ? wait.limit : undefined;
+      const at =
+        wait.type === 'time' ? wait.at : wait.type === 'condition' ? wait.limit : undefined;
       if (at !== undefined) first = Math.min(first ?? at, at);
     }
     return first;
@@ -149,7 +154,12 @@ export class Terminals {
   async execute(name: string, line: string): Promise<void> {
     const terminal = this.#terminal(name);
     if (terminal === undefined) {
-      this.#events.push({ type: 'output', terminal: name, stderr: true, text: `at most ${TERMINALS_MAX} terminals\n` });
+      this.#events.push({
+        type: 'output',
+        terminal: name,
+        stderr: true,
+        text: `at most ${TERMINALS_MAX} terminals\n`,
+      });
       this.#events.push({ type: 'exit', terminal: name, code: 1 });
       return;
     }
@@ -180,7 +190,8 @@ export class Terminals {
       terminal.partial = '';
       this.#end(terminal, INTERRUPTED);
     }
-    if (adopted !== undefined) this.#setup.sim().submit({ type: 'signal', process: adopted, signal: 'INT' });
+    if (adopted !== undefined)
+      this.#setup.sim().submit({ type: 'signal', process: adopted, signal: 'INT' });
     if (run === undefined) return;
     terminal.session.signal(run, 'INT');
     this.#settle(terminal);
@@ -195,7 +206,10 @@ export class Terminals {
       return;
     }
     // After Ctrl-D nobody reads any more but the shell.
-    if (run?.stdin.isEnded === true || (adopted !== undefined && !this.#setup.shell().readsInput(this.#setup.sim().core, adopted)))
+    if (
+      run?.stdin.isEnded === true ||
+      (adopted !== undefined && !this.#setup.shell().readsInput(this.#setup.sim().core, adopted))
+    )
       terminal.queue.push(...linesOf(text));
     else if (run !== undefined) terminal.session.input(run, text, end);
     else if (adopted !== undefined) {
@@ -215,7 +229,9 @@ export class Terminals {
   sayNeedsTime(): void {
     for (const { name, session, foreground } of this.#terminals.values()) {
       const needs =
-        foreground !== undefined && (foreground.adopted !== undefined || session.waits().some(({ wait }) => wait.type !== 'applied'));
+        foreground !== undefined &&
+        (foreground.adopted !== undefined ||
+          session.waits().some(({ wait }) => wait.type !== 'applied'));
       if (needs) this.#events.push({ type: 'needs-time', terminal: name });
     }
   }
@@ -294,12 +310,14 @@ export class Terminals {
   /** Shows the prompt again when the line has ended, and begins the next that waits. */
   #settle(terminal: Terminal): void {
     const { run, adopted } = terminal.foreground ?? {};
-    const adoptedEnd = adopted === undefined ? undefined : this.#setup.sim().core.exits.get(adopted);
+    const adoptedEnd =
+      adopted === undefined ? undefined : this.#setup.sim().core.exits.get(adopted);
     const code = run?.task.done === true ? run.task.code : adoptedEnd?.code;
     if (code === undefined) return;
     this.#end(terminal, code);
     // What was typed ahead and nobody read is for the shell.
-    if (run !== undefined && run.group.interrupted === undefined) terminal.queue.unshift(...linesOf(fromUtf8(run.stdin.take())));
+    if (run !== undefined && run.group.interrupted === undefined)
+      terminal.queue.unshift(...linesOf(fromUtf8(run.stdin.take())));
     if (terminal === this.#leaving) return;
     const line = terminal.queue.shift();
     if (line !== undefined) this.#start(terminal, line);
@@ -316,7 +334,10 @@ export class Terminals {
       for (const { ticket, wait } of waits) {
         if (!since.has(ticket)) since.set(ticket, this.#instants);
         if (wait.type === 'new' || wait.type === 'load') {
-          const next = wait.type === 'new' ? ({ type: 'options', options: wait.options } as const) : this.#load(terminal, wait);
+          const next =
+            wait.type === 'new'
+              ? ({ type: 'options', options: wait.options } as const)
+              : this.#load(terminal, wait);
           if (typeof next !== 'string') this.#leaving = terminal;
           session.answer(ticket, typeof next === 'string' ? next : true);
           this.#settle(terminal);
@@ -327,7 +348,11 @@ export class Terminals {
           isOver = false;
           continue;
         }
-        const verdict = await answerTo(wait, this.#setup, this.#instants > (since.get(ticket) ?? this.#instants));
+        const verdict = await answerTo(
+          wait,
+          this.#setup,
+          this.#instants > (since.get(ticket) ?? this.#instants),
+        );
         if (verdict === undefined) continue;
         session.answer(ticket, verdict.answer);
         isOver = false;
@@ -337,7 +362,10 @@ export class Terminals {
   }
 
   /** Plays a scenario file beside the present run. A text says why it cannot be played. */
-  #load(terminal: Terminal, { file, text }: Extract<JobWait, { readonly type: 'load' }>): NextRun | string {
+  #load(
+    terminal: Terminal,
+    { file, text }: Extract<JobWait, { readonly type: 'load' }>,
+  ): NextRun | string {
     const loaded = this.#setup.shell().loadScenario(file, text, this.#setup.sim().core.programs);
     if (loaded.type === 'error') return loaded.message;
     this.#say(terminal.name, false, loaded.printed);
@@ -383,13 +411,24 @@ function linesOf(text: string): readonly string[] {
 
 /** Says where etcdctl talks to, and the folder when it is not the first. */
 function promptOf(session: ShellSession, sim: Simulator): string {
-  const endpoints = (session.variable('ETCDCTL_ENDPOINTS') ?? session.variable('ETCDCTL_ENDPOINT') ?? DEFAULT_ENDPOINT).split(',');
+  const endpoints = (
+    session.variable('ETCDCTL_ENDPOINTS') ??
+    session.variable('ETCDCTL_ENDPOINT') ??
+    DEFAULT_ENDPOINT
+  ).split(',');
   const [first = ''] = endpoints;
   const actor = memberAt(
-    sim.core.slots.map(({ actor: number, config, startedAs }) => ({ actor: number, config, startedAs })),
+    sim.core.slots.map(({ actor: number, config, startedAs }) => ({
+      actor: number,
+      config,
+      startedAs,
+    })),
     first,
   );
-  const where = endpoints.length > 1 ? `${endpoints.length} endpoints` : (sim.core.slots[actor - 1]?.name ?? first);
+  const where =
+    endpoints.length > 1
+      ? `${endpoints.length} endpoints`
+      : (sim.core.slots[actor - 1]?.name ?? first);
   return session.folder === HOME ? `${where} $` : `${where} ${session.folder} $`;
 }
 
@@ -400,6 +439,7 @@ function adoptedWait(process: string, sim: () => Simulator): JobWait {
 /** The number after those of all processes in a run's commands: new ones are named from there. */
 export function nextProcessNumber(processes: readonly string[]): number {
   let next = 1;
-  for (const process of processes) next = Math.max(next, Number(/\/(\d+)$/.exec(process)?.[1] ?? 0) + 1);
+  for (const process of processes)
+    next = Math.max(next, Number(/\/(\d+)$/.exec(process)?.[1] ?? 0) + 1);
   return next;
 }

@@ -27,7 +27,8 @@ describe('what is typed while a line runs', () => {
   it('is for the program that reads it, and what that leaves is the next line', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'etcdctl user add anna');
-    for (const text of ['secret\n', 'secret\n', 'echo after\n']) await page.controller.input('main', text, false);
+    for (const text of ['secret\n', 'secret\n', 'echo after\n'])
+      await page.controller.input('main', text, false);
     await page.until(() => page.exits().length === 2, 10 * SECOND);
     expect(page.output()).toMatch(/User anna created\nafter\n$/);
     await page.controller.execute('main', 'etcdctl put b');

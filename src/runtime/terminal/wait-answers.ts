@@ -48,7 +48,10 @@ function hasPassed(at: number, { sim, playhead }: WaitSources): boolean {
   return playhead() >= at && (next === undefined || next > at);
 }
 
-async function holds({ condition }: Extract<JobWait, { readonly type: 'condition' }>, { sim, ask }: WaitSources): Promise<boolean> {
+async function holds(
+  { condition }: Extract<JobWait, { readonly type: 'condition' }>,
+  { sim, ask }: WaitSources,
+): Promise<boolean> {
   condition.played(undefined);
   const asked = sim();
   for (;;) {

@@ -19,7 +19,13 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 /** Instants that one wait may take. */
 const STEPS_MAX = 200_000;
 
-const ENVIRONMENT = { now: () => 0, after: () => () => undefined, programs: LOAD_PROGRAMS, shell: () => SHELL, memberKind: ETCD_KIND };
+const ENVIRONMENT = {
+  now: () => 0,
+  after: () => () => undefined,
+  programs: LOAD_PROGRAMS,
+  shell: () => SHELL,
+  memberKind: ETCD_KIND,
+};
 
 /** Mutable. */
 export class LiveRunFixture {
@@ -33,7 +39,11 @@ export class LiveRunFixture {
   readonly #shownInstant = new AskedInstant();
 
   /** @param commands that the run has from its beginning, with their times */
-  constructor(seed: number, options: Partial<RunOptions> = {}, commands: readonly TimedCommand[] = []) {
+  constructor(
+    seed: number,
+    options: Partial<RunOptions> = {},
+    commands: readonly TimedCommand[] = [],
+  ) {
     const nothing = (): void => undefined;
     this.run = new LiveRun({
       spec: { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands },
@@ -70,7 +80,13 @@ export class LiveRunFixture {
   }
 
   get #replay(): Replay {
-    return { environment: ENVIRONMENT, spec: this.run.sim.spec(), past: this.past, known: undefined, isStale: () => false };
+    return {
+      environment: ENVIRONMENT,
+      spec: this.run.sim.spec(),
+      past: this.past,
+      known: undefined,
+      isStale: () => false,
+    };
   }
 
   slot(name: string): SimMember {
@@ -87,7 +103,8 @@ export class LiveRunFixture {
 
   async until(holds: () => boolean): Promise<void> {
     for (let n = 0; !holds(); n++) {
-      if (n > STEPS_MAX || !(await this.run.runNextStep())) throw new Error(`it did not come to pass by ${this.run.played} µs`);
+      if (n > STEPS_MAX || !(await this.run.runNextStep()))
+        throw new Error(`it did not come to pass by ${this.run.played} µs`);
       this.items.push(...this.run.feed.take());
       this.onStep?.(this.run);
       if (this.#spacing.isDue(this.run, this.past)) await this.#spacing.take(this.run, this.past);
@@ -104,7 +121,9 @@ export class LiveRunFixture {
 
   /** The running leader in the highest term that a majority follows. */
   get leader(): string | undefined {
-    const slots = this.run.sim.core.slots.filter(({ life, status }) => life === 'up' && status?.role === 'leader');
+    const slots = this.run.sim.core.slots.filter(
+      ({ life, status }) => life === 'up' && status?.role === 'leader',
+    );
     return slots.sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0]?.name;
   }
 
@@ -119,7 +138,8 @@ export class LiveRunFixture {
     holds: (fact: Extract<FeedEvent, { readonly type: T }>, item: FeedItem) => boolean = () => true,
   ): FeedItem {
     // The type was just looked at.
-    const isIt = (item: FeedItem): boolean => item.fact.type === type && holds(item.fact as Extract<FeedEvent, { readonly type: T }>, item); // see above
+    const isIt = (item: FeedItem): boolean =>
+      item.fact.type === type && holds(item.fact as Extract<FeedEvent, { readonly type: T }>, item); // see above
     const found = this.items.findLast(isIt);
     if (found === undefined) throw new Error(`nothing of type ${type} happened`);
     return found;

@@ -11,7 +11,8 @@ export { restorePrng } from '#base/prng.ts';
 export let ENGINE_VERSION = OWN_VERSION;
 let seedShift = 0;
 
-export const createPrng = (seed: number, stream: string): Prng => createOwnPrng(seed + seedShift, stream);
+export const createPrng = (seed: number, stream: string): Prng =>
+  createOwnPrng(seed + seedShift, stream);
 
 /** Sets the engine of the pages that are opened next. `isOther`: it draws other latencies. */
 export function setEngine(version: string, { isOther = false } = {}): void {

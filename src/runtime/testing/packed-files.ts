@@ -6,7 +6,10 @@ import { decodePlain, encodePlain } from '#base/serializable.ts';
 /** Bytes of files by their path in the origin private file system. */
 export type StoredFiles = ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
 
-export const pack = (files: StoredFiles): Uint8Array => deflateSync(encodePlain(Object.fromEntries(files)), { level: 9 });
+export const pack = (files: StoredFiles): Uint8Array =>
+  deflateSync(encodePlain(Object.fromEntries(files)), { level: 9 });
 
 export const unpack = (packed: Uint8Array): StoredFiles =>
-  new Map(Object.entries(decodePlain(inflateSync(packed)) as Record<string, Uint8Array<ArrayBuffer>>)); // what pack wrote
+  new Map(
+    Object.entries(decodePlain(inflateSync(packed)) as Record<string, Uint8Array<ArrayBuffer>>),
+  ); // what pack wrote

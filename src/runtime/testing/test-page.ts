@@ -45,8 +45,10 @@ export class Page {
       this.tape = update.tape ?? this.tape;
       this.branches = update.branches ?? this.branches;
       this.bookmarks = update.bookmarks ?? this.bookmarks;
-      if (update.lesson !== undefined) this.lesson = update.lesson === 'none' ? undefined : update.lesson;
-      if (update.takeover !== undefined) this.takeover = update.takeover === 'none' ? undefined : update.takeover;
+      if (update.lesson !== undefined)
+        this.lesson = update.lesson === 'none' ? undefined : update.lesson;
+      if (update.takeover !== undefined)
+        this.takeover = update.takeover === 'none' ? undefined : update.takeover;
     });
     return this;
   }
@@ -61,11 +63,15 @@ export class Page {
   }
 
   output(terminal = 'main'): string {
-    return this.terminal.flatMap((e) => (e.type === 'output' && e.terminal === terminal ? [e.text] : [])).join('');
+    return this.terminal
+      .flatMap((e) => (e.type === 'output' && e.terminal === terminal ? [e.text] : []))
+      .join('');
   }
 
   exits(terminal = 'main'): readonly number[] {
-    return this.terminal.flatMap((e) => (e.type === 'exit' && e.terminal === terminal ? [e.code] : []));
+    return this.terminal.flatMap((e) =>
+      e.type === 'exit' && e.terminal === terminal ? [e.code] : [],
+    );
   }
 
   /** The newest keys of a member that begin with a prefix. */
@@ -76,7 +82,8 @@ export class Page {
   /** Wall µs until it holds. */
   async until(holds: () => boolean, within: number): Promise<number> {
     const before = this.tab.wall;
-    if (!(await this.tab.passUntil(holds, within))) throw new Error(`it did not come to pass within ${within} µs`);
+    if (!(await this.tab.passUntil(holds, within)))
+      throw new Error(`it did not come to pass within ${within} µs`);
     return this.tab.wall - before;
   }
 
@@ -90,7 +97,8 @@ export class Page {
   /** The run as it was given away now, and whether its commands alone lead to the trace that it has. */
   async isReproducible(): Promise<boolean> {
     const read = readGivenRun((await this.controller.share()).file);
-    if (read.type === 'error' || read.run.head === undefined) throw new Error('the run cannot be read');
+    if (read.type === 'error' || read.run.head === undefined)
+      throw new Error('the run cannot be read');
     const { head, spec } = read.run;
     const environment = { ...this.tab.environment, now: () => 0 }; // it takes no turns
     return (await traceHashAt(head.at, spec, { environment, isStale: () => false })) === head.trace;

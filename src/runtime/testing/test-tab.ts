@@ -22,7 +22,10 @@ export class FakeStorage implements Records {
   /** Every writing after so many is refused. */
   writesLeft = Infinity;
 
-  constructor(records: ReadonlyMap<string, Bytes> = new Map(), firstForm: ReadonlyMap<string, Bytes> = new Map()) {
+  constructor(
+    records: ReadonlyMap<string, Bytes> = new Map(),
+    firstForm: ReadonlyMap<string, Bytes> = new Map(),
+  ) {
     this.records = new Map(records);
     this.firstForm = new Map(firstForm);
   }
@@ -183,7 +186,10 @@ export class TestTab {
   async passExactly(micros: number): Promise<void> {
     const end = this.#wall + micros;
     await turnOfLoop();
-    await this.passUntil(() => (this.#timers.sort((a, b) => a.at - b.at)[0]?.at ?? Infinity) > end, micros);
+    await this.passUntil(
+      () => (this.#timers.sort((a, b) => a.at - b.at)[0]?.at ?? Infinity) > end,
+      micros,
+    );
     this.#wall = Math.max(this.#wall, end);
   }
 

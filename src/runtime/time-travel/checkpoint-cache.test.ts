@@ -26,7 +26,9 @@ describe('the pool', () => {
       fc.property(fc.array(fc.uint8Array({ maxLength: 20_000 }), { maxLength: 6 }), (strings) => {
         const pool = new ChunkPool();
         const kept = strings.map((bytes) => pool.keep(bytes));
-        kept.forEach((pooled, i) => expect(pool.read(pooled)).toEqual(strings[i] ?? new Uint8Array(0)));
+        kept.forEach((pooled, i) =>
+          expect(pool.read(pooled)).toEqual(strings[i] ?? new Uint8Array(0)),
+        );
         for (const pooled of kept) pool.release(pooled);
         expect(pool.size).toBe(0);
       }),
@@ -45,7 +47,11 @@ describe('the pool', () => {
 });
 
 describe('the past', () => {
-  const checkpoint = (at: number, size: number) => ({ at, view: at, checkpoint: { world: random(at, size), members: [] } });
+  const checkpoint = (at: number, size: number) => ({
+    at,
+    view: at,
+    checkpoint: { world: random(at, size), members: [] },
+  });
 
   it('gives the newest checkpoint that is not later', () => {
     const past = CheckpointCache.begin(new ChunkPool());
@@ -72,13 +78,15 @@ describe('the past', () => {
     const { times, floor } = past;
     expect(floor).toBe(times[0]);
     expect(past.nearest(floor - 1)).toBeUndefined();
-    for (const [i, at] of times.slice(1).entries()) expect(at - (times[i] ?? 0)).toBeLessThanOrEqual(PAST_GAP_MAX);
+    for (const [i, at] of times.slice(1).entries())
+      expect(at - (times[i] ?? 0)).toBeLessThanOrEqual(PAST_GAP_MAX);
     expect(past.fork(floor + PAST_INTERVAL_MICROS).floor).toBe(floor);
   });
 
   it('keeps no more than its number of small ones, and forgets none of them before it must', () => {
     const past = CheckpointCache.begin(new ChunkPool());
-    for (let i = 1; i <= 2 * PAST_COUNT_MAX; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 10));
+    for (let i = 1; i <= 2 * PAST_COUNT_MAX; i++)
+      past.add(checkpoint(i * PAST_INTERVAL_MICROS, 10));
     expect(past.times.length).toBe(PAST_COUNT_MAX);
     expect(past.floor).toBe(0);
   });
@@ -86,7 +94,8 @@ describe('the past', () => {
   it('of ten minutes is nowhere more than 5 seconds apart, however near each other its checkpoints were taken', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     const draws = createPrng(1, 'distances');
-    for (let at = 0; at <= 600_000_000; at += 250_000 + draws.nextBelow(2_750_000)) past.add(checkpoint(at, 10));
+    for (let at = 0; at <= 600_000_000; at += 250_000 + draws.nextBelow(2_750_000))
+      past.add(checkpoint(at, 10));
     for (let at = 601_000_000; at <= 660_000_000; at += 250_000) past.add(checkpoint(at, 10));
     const { times } = past;
     expect(times).toHaveLength(PAST_COUNT_MAX);
@@ -107,7 +116,8 @@ describe('the past', () => {
     const pool = new ChunkPool();
     const past = CheckpointCache.begin(pool);
     const feed = random(1, 20_000);
-    for (let i = 1; i <= 10; i++) past.add({ ...checkpoint(i * PAST_INTERVAL_MICROS, 10), view: { feed, safety: i } });
+    for (let i = 1; i <= 10; i++)
+      past.add({ ...checkpoint(i * PAST_INTERVAL_MICROS, 10), view: { feed, safety: i } });
     expect(pool.size).toBeLessThan(25_000);
     expect(past.nearest(3 * PAST_INTERVAL_MICROS)?.view).toEqual({ feed, safety: 3 });
   });
@@ -150,7 +160,9 @@ describe('the tree of branches', () => {
     const spec = newRunSpec(1, defaultRunOptions());
     const tree = new BranchTree();
     tree.fork([], 5);
-    expect(branchesFrom({ ...tree.save(), branches: [...tree.save().branches] } as never, spec)).toEqual(tree.save());
+    expect(
+      branchesFrom({ ...tree.save(), branches: [...tree.save().branches] } as never, spec),
+    ).toEqual(tree.save());
     expect(branchesFrom({ current: 9, branches: [] }, spec)).toBeUndefined();
     expect(branchesFrom('x', spec)).toBeUndefined();
   });

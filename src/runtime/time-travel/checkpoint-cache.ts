@@ -45,7 +45,13 @@ export class CheckpointCache {
   /** The trace as it was played. */
   readonly marks: TraceMarks;
 
-  private constructor(pool: ChunkPool, limit: number, kept: readonly Kept[], floor: number, marks: TraceMarks) {
+  private constructor(
+    pool: ChunkPool,
+    limit: number,
+    kept: readonly Kept[],
+    floor: number,
+    marks: TraceMarks,
+  ) {
     this.marks = marks;
     this.#pool = pool;
     this.#limit = limit;
@@ -112,11 +118,23 @@ export class CheckpointCache {
       .varint(at)
       .bytes(encodeCheckpoint({ world, members: bare }))
       .finish();
-    const blocks = members.flatMap(({ stateBlocks, diskBlocks }) => [this.#pool.keepWhole(stateBlocks), this.#pool.keepWhole(diskBlocks)]);
+    const blocks = members.flatMap(({ stateBlocks, diskBlocks }) => [
+      this.#pool.keepWhole(stateBlocks),
+      this.#pool.keepWhole(diskBlocks),
+    ]);
     this.#drop((kept) => kept.at === at);
-    this.#kept.push({ at, pooled: this.#pool.keep(bytes), view: this.#pool.keepWhole(partsOf(view)), blocks });
+    this.#kept.push({
+      at,
+      pooled: this.#pool.keep(bytes),
+      view: this.#pool.keepWhole(partsOf(view)),
+      blocks,
+    });
     this.#kept.sort((a, b) => a.at - b.at);
-    while ((this.#pool.held > this.#limit || this.#kept.length > PAST_COUNT_MAX) && this.#kept.length > 1) this.#thin();
+    while (
+      (this.#pool.held > this.#limit || this.#kept.length > PAST_COUNT_MAX) &&
+      this.#kept.length > 1
+    )
+      this.#thin();
   }
 
   /** The newest one not later than `at`. */
@@ -127,7 +145,11 @@ export class CheckpointCache {
     const [time, bare] = [r.varint(), decodeCheckpoint(r.bytes())];
     const view = viewOf(this.#pool.readWhole(kept.view));
     const blocks = kept.blocks.map((each) => this.#pool.readWhole(each));
-    const members = bare.members.map((member, i) => ({ ...member, stateBlocks: blocks[2 * i] ?? [], diskBlocks: blocks[2 * i + 1] ?? [] }));
+    const members = bare.members.map((member, i) => ({
+      ...member,
+      stateBlocks: blocks[2 * i] ?? [],
+      diskBlocks: blocks[2 * i + 1] ?? [],
+    }));
     return { at: time, view, checkpoint: { world: bare.world, members } };
   }
 
@@ -177,7 +199,8 @@ export class CheckpointCache {
       // everything begins.
       if (i === 0 && this.#floor > 0) continue;
       const gap = (this.#kept[i + 1]?.at ?? newest) - (this.#kept[i - 1]?.at ?? 0);
-      const cost = gap / (newest - kept.at + PAST_INTERVAL_MICROS) + (gap > PAST_APART_MAX ? WIDE : 0);
+      const cost =
+        gap / (newest - kept.at + PAST_INTERVAL_MICROS) + (gap > PAST_APART_MAX ? WIDE : 0);
       if (cost < least) [least, victim] = [cost, gap <= PAST_GAP_MAX ? i : undefined];
     }
     this.#drop((_, i) => i === (victim ?? 0));

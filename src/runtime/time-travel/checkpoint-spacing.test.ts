@@ -6,7 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { Session } from '#runtime/controller/session.ts';
-import { PAST_APART_MAX, PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import {
+  PAST_APART_MAX,
+  PAST_INTERVAL_MICROS,
+  CheckpointCache,
+} from '#runtime/time-travel/checkpoint-cache.ts';
 import { playStep } from '#runtime/playback/playback.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
@@ -22,7 +26,12 @@ interface Played {
  * A tab in which `seconds` of virtual time have gone by.
  * @param readingMicros wall time that a look at the clock takes: the less, the longer a slice
  */
-async function played(seconds: number, pace: PlaybackSpeed, lines: readonly string[], readingMicros = 10): Promise<Played> {
+async function played(
+  seconds: number,
+  pace: PlaybackSpeed,
+  lines: readonly string[],
+  readingMicros = 10,
+): Promise<Played> {
   const tab = new TestTab(new FakeStorage(), { readingMicros });
   const session = new Session(tab.environment);
   await session.boot({ fragment: '', scope: '' }, () => undefined);
@@ -35,7 +44,9 @@ async function played(seconds: number, pace: PlaybackSpeed, lines: readonly stri
     await tab.passUntil(() => session.run !== undefined && session.run.played >= 0, SECOND);
   }
   session.playback.pace = pace;
-  expect(await tab.passUntil(() => (session.run?.played ?? 0) >= seconds * SECOND, 600 * SECOND)).toBe(true);
+  expect(
+    await tab.passUntil(() => (session.run?.played ?? 0) >= seconds * SECOND, 600 * SECOND),
+  ).toBe(true);
   return { session, tab };
 }
 
@@ -53,7 +64,11 @@ describe('another checkpoint', () => {
     played: begun.played + micros,
     sim: { traceBytes: begun.sim.traceBytes + bytes },
   });
-  const kept = (at: number) => ({ at, view: at, checkpoint: { world: new Uint8Array(1), members: [] } });
+  const kept = (at: number) => ({
+    at,
+    view: at,
+    checkpoint: { world: new Uint8Array(1), members: [] },
+  });
 
   it('is due after the interval, or sooner where much happened and there was time for it, and never at once', () => {
     const past = CheckpointCache.begin(new ChunkPool());
@@ -89,7 +104,9 @@ describe('another checkpoint', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     past.add(kept(begun.played));
     past.add(kept(begun.played + 5_500_000));
-    expect(new CheckpointSpacing(() => 0, begun, past).isDue(after(3 * SECOND, 1000), past)).toBe(true);
+    expect(new CheckpointSpacing(() => 0, begun, past).isDue(after(3 * SECOND, 1000), past)).toBe(
+      true,
+    );
   });
 });
 
@@ -102,13 +119,17 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
   });
 
   it('under 20 puts a second, and each is the state that a replay comes to', async () => {
-    const { session, tab } = await played(30, FASTEST, ['play new --nodes 5 --seed 7', 'play traffic start --rate 20']);
+    const { session, tab } = await played(30, FASTEST, [
+      'play new --nodes 5 --seed 7',
+      'play traffic start --rate 20',
+    ]);
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
     // Each checkpoint is held against a replay from the one before it, and a difference is told with the run.
     const told: string[] = [];
-    session.updates.onUpdate = (update) => void told.push(...update.notices.map(({ type }) => type));
+    session.updates.onUpdate = (update) =>
+      void told.push(...update.notices.map(({ type }) => type));
     session.halt(run);
     for (const at of [0, ...travel.past.times].slice(0, -1)) {
       await session.turn(() => travel.look(run, at + SECOND, travel.beginLook()));
@@ -119,13 +140,20 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
   });
 
   it('under a thousand puts a second on seven members', async () => {
-    const { session } = await played(8, FASTEST, ['play new --nodes 7 --seed 5', 'play traffic start --clients 10 --rate 1000'], 30);
+    const { session } = await played(
+      8,
+      FASTEST,
+      ['play new --nodes 7 --seed 5', 'play traffic start --clients 10 --rate 1000'],
+      30,
+    );
     expect(session.travel.past.times.length).toBeGreaterThan(1);
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
   });
 
   it('at sixty times the clock, and where time passes step by step', async () => {
-    const { session } = await played(30, { type: 'fixed', rate: 60 }, ['play new --nodes 5 --seed 7']);
+    const { session } = await played(30, { type: 'fixed', rate: 60 }, [
+      'play new --nodes 5 --seed 7',
+    ]);
     await session.withRun(async (run) => {
       session.halt(run);
       await playStep(run, 'term', session.stops); // a calm cluster has no other term: it plays as long as a step may

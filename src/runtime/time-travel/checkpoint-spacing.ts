@@ -6,7 +6,11 @@
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { PAST_APART_MAX, PAST_INTERVAL_MICROS, type CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import {
+  PAST_APART_MAX,
+  PAST_INTERVAL_MICROS,
+  type CheckpointCache,
+} from '#runtime/time-travel/checkpoint-cache.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
 /**

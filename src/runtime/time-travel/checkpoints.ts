@@ -39,7 +39,8 @@ export class Checkpoints {
   /** An instant was played: marks the trace, and takes a checkpoint into memory if it is time. */
   async played(run: LiveRun, past: CheckpointCache): Promise<void> {
     past.marks.note(run.played, () => run.sim.traceHash().hash);
-    if (this.#spacing?.isDue(run, past) === true) this.#unstored = await this.#spacing.take(run, past);
+    if (this.#spacing?.isDue(run, past) === true)
+      this.#unstored = await this.#spacing.take(run, past);
   }
 
   /** Stores the newest one if it is time. @param store undefined for a run that is not kept */
@@ -58,7 +59,13 @@ export class Checkpoints {
    */
   async stand(run: LiveRun, store: RunStore | undefined): Promise<void> {
     const wall = this.#now();
-    if (store === undefined || run.played < 0 || run.played === this.#stoodAt || wall < this.#nextStored) return;
+    if (
+      store === undefined ||
+      run.played < 0 ||
+      run.played === this.#stoodAt ||
+      wall < this.#nextStored
+    )
+      return;
     this.#stoodAt = run.played;
     store.standing({ at: run.played, ...(await run.checkpoint()) });
     this.#spend(wall);

@@ -53,7 +53,9 @@ export interface Pooled {
 const piecesOf = ({ groups }: Pooled): readonly Piece[] => groups.flatMap((group) => group.pieces);
 
 /** A fixed random-looking word for each byte value (a multiplicative hash of it). */
-const GEAR = Uint32Array.from({ length: 256 }, (_, byte) => Math.imul(Math.imul(byte + 1, 0x9e3779b1) ^ (byte << 7), 0x85ebca6b));
+const GEAR = Uint32Array.from({ length: 256 }, (_, byte) =>
+  Math.imul(Math.imul(byte + 1, 0x9e3779b1) ^ (byte << 7), 0x85ebca6b),
+);
 
 /** Where the piece that begins at `from` ends. */
 function cutAfter(bytes: Bytes, from: number): number {
@@ -123,7 +125,12 @@ export class ChunkPool {
     const groups: Group[] = [];
     for (let from = 0; from < pieces.length;) {
       let end = from + 1;
-      while (end < pieces.length && end - from < GROUP_MAX && (assertDefined(pieces[end - 1], 'a piece').key & GROUP_MASK) !== 0) end++;
+      while (
+        end < pieces.length &&
+        end - from < GROUP_MAX &&
+        (assertDefined(pieces[end - 1], 'a piece').key & GROUP_MASK) !== 0
+      )
+        end++;
       groups.push(this.#group(pieces, from, end));
       from = end;
     }
@@ -133,7 +140,8 @@ export class ChunkPool {
   #group(pieces: readonly Piece[], from: number, end: number): Group {
     const first = assertDefined(pieces[from], 'the first of a group');
     const isSame = (group: Group): boolean =>
-      group.pieces.length === end - from && group.pieces.every((piece, i) => piece === pieces[from + i]);
+      group.pieces.length === end - from &&
+      group.pieces.every((piece, i) => piece === pieces[from + i]);
     const known = first.groups.find(isSame);
     if (known !== undefined) {
       known.uses++;
@@ -182,7 +190,9 @@ export class ChunkPool {
   }
 
   #drop(piece: Piece): void {
-    const rest = assertDefined(this.#pieces.get(piece.key), 'pieces of a key').filter((each) => each !== piece);
+    const rest = assertDefined(this.#pieces.get(piece.key), 'pieces of a key').filter(
+      (each) => each !== piece,
+    );
     if (rest.length === 0) this.#pieces.delete(piece.key);
     else this.#pieces.set(piece.key, rest);
     this.#size -= piece.bytes.length;

@@ -7,7 +7,11 @@ import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
 const NOTHING = { branches: undefined, checkpoint: undefined, origin: undefined };
 
-const tiny = (at: number): StoredCheckpoint => ({ at, view: at, checkpoint: { world: Uint8Array.of(at % 251), members: [] } });
+const tiny = (at: number): StoredCheckpoint => ({
+  at,
+  view: at,
+  checkpoint: { world: Uint8Array.of(at % 251), members: [] },
+});
 
 function longRun(known: Parameters<TimeTravel['begin']>[0], count: number): TimeTravel {
   const travel = new TimeTravel(new TestTab(new FakeStorage()).environment, () => undefined);

@@ -26,7 +26,10 @@ async function played(): Promise<Page> {
 async function toldOf(file: string): Promise<readonly Notice[]> {
   const page = await new Page(new FakeStorage()).boot();
   await page.controller.openRun(file);
-  await page.until(() => page.notices.some((notice) => notice.type === 'trace-compared'), 60 * SECOND);
+  await page.until(
+    () => page.notices.some((notice) => notice.type === 'trace-compared'),
+    60 * SECOND,
+  );
   return page.notices;
 }
 
@@ -87,11 +90,16 @@ describe('a run file of another version of the engine', () => {
   it('goes on from the state that is in it', async () => {
     const before = await played();
     const keys = await before.keys('etcd-1');
-    const { file } = await before.controller.share({ at: String(Math.floor(before.frame.now)), time: 'stands' });
+    const { file } = await before.controller.share({
+      at: String(Math.floor(before.frame.now)),
+      time: 'stands',
+    });
     setEngine('9', { isOther: true });
     const page = await new Page(new FakeStorage()).boot();
     await page.controller.openRun(file);
-    expect(page.notices).toEqual([{ type: 'other-engine', made: '8', present: '9', isWhole: true }]);
+    expect(page.notices).toEqual([
+      { type: 'other-engine', made: '8', present: '9', isWhole: true },
+    ]);
     expect(page.frame).toMatchObject({ now: Math.floor(before.frame.now), playing: false });
     expect(await page.keys('etcd-1')).toEqual(keys);
     await page.controller.play();
@@ -104,8 +112,14 @@ describe('a run file of another version of the engine', () => {
     const file = shared.file.replace(/("state": ")[^"]{40}/, '$1');
     setEngine('9');
     const other = { type: 'other-engine', made: '8', present: '9' };
-    expect(await toldOf(file)).toMatchObject([other, { type: 'trace-compared', same: true, made: '8' }]);
+    expect(await toldOf(file)).toMatchObject([
+      other,
+      { type: 'trace-compared', same: true, made: '8' },
+    ]);
     setEngine('9', { isOther: true });
-    expect(await toldOf(file)).toMatchObject([other, { type: 'trace-compared', same: false, made: '8' }]);
+    expect(await toldOf(file)).toMatchObject([
+      other,
+      { type: 'trace-compared', same: false, made: '8' },
+    ]);
   });
 });

@@ -7,7 +7,11 @@
 import type { Branch } from '#runtime/run/branches.ts';
 import type { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { replayTo, type Replay, type ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
+import {
+  replayTo,
+  type Replay,
+  type ReplayEnvironment,
+} from '#runtime/time-travel/replay/replica.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
@@ -18,7 +22,9 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 const SPEED = { turnMicros: 8_000, restMillis: 16 };
 
 /** What was found: the earlier instants, or that this engine plays them otherwise. */
-export type Proof = { readonly type: 'same'; readonly past: CheckpointCache } | { readonly type: 'other' };
+export type Proof =
+  | { readonly type: 'same'; readonly past: CheckpointCache }
+  | { readonly type: 'other' };
 
 export interface OlderSetup {
   /** It was found before that this engine plays otherwise. */
@@ -72,7 +78,14 @@ export class OlderPast {
     if (this.#isUnderWay || !this.isOpen) return;
     this.#isUnderWay = true;
     try {
-      const replay = { environment, spec: this.#spec, past: this.#past, known: undefined, pace: SPEED, isStale };
+      const replay = {
+        environment,
+        spec: this.#spec,
+        past: this.#past,
+        known: undefined,
+        pace: SPEED,
+        isStale,
+      };
       const reached = await replayTo(this.from.at, replay);
       if (reached === undefined) return;
       const isSame = reached.sim.traceHash().hash === this.#traceHash(environment);
@@ -87,12 +100,17 @@ export class OlderPast {
 
   /** Of the trace that the run had where it was taken over. */
   #traceHash({ programs }: ReplayEnvironment): string {
-    return Simulator.restore({ spec: this.#spec, programs }, this.from.checkpoint.world).traceHash().hash;
+    return Simulator.restore({ spec: this.#spec, programs }, this.from.checkpoint.world).traceHash()
+      .hash;
   }
 }
 
 /** Whether a branch has all up to and with the instant where a run was taken over in common with that run. */
-export function leadsThere({ head, commands }: Branch, { spec, from: { at } }: Pick<OlderSetup, 'spec' | 'from'>): boolean {
-  const until = (all: readonly TimedCommand[]): Bytes => encodePlain(all.filter((each) => each.at <= at) as unknown as Serializable); // commands are plain data
+export function leadsThere(
+  { head, commands }: Branch,
+  { spec, from: { at } }: Pick<OlderSetup, 'spec' | 'from'>,
+): boolean {
+  const until = (all: readonly TimedCommand[]): Bytes =>
+    encodePlain(all.filter((each) => each.at <= at) as unknown as Serializable); // commands are plain data
   return head >= at && equalBytes(until(commands), until(spec.commands));
 }

@@ -32,10 +32,15 @@ async function seek(page: Page, at: number): Promise<Page> {
   return page;
 }
 
-const violated = ({ frame }: Page): readonly string[] => frame.safety.flatMap((view) => (view.state === 'violated' ? [view.property] : []));
+const violated = ({ frame }: Page): readonly string[] =>
+  frame.safety.flatMap((view) => (view.state === 'violated' ? [view.property] : []));
 
 const RUNS = [
-  { name: 'writes before the last checkpoint', lines: ['etcdctl put a 1; etcdctl put b 2; etcdctl put c 3; sleep 12'], requests: 3 },
+  {
+    name: 'writes before the last checkpoint',
+    lines: ['etcdctl put a 1; etcdctl put b 2; etcdctl put c 3; sleep 12'],
+    requests: 3,
+  },
   {
     name: 'requests, watches and leases that span checkpoints',
     lines: [
@@ -69,7 +74,9 @@ describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
 
     const { fragment, file } = await page.controller.share();
     for (const given of [fragment, file])
-      expect(await panelOf(await seek(await new Page(new FakeStorage()).boot(given), live.now))).toEqual(live);
+      expect(
+        await panelOf(await seek(await new Page(new FakeStorage()).boot(given), live.now)),
+      ).toEqual(live);
 
     await page.controller.play();
     await page.run('sleep 4');
@@ -87,10 +94,16 @@ describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
 it('a checkpoint without the memory of the checks keeps its verdicts and reports when recording began', async () => {
   const page = await after('etcdctl put a 1; sleep 12');
   const { records } = page.storage;
-  const stored = unsealCheckpoint(assertDefined(records.get('checkpoint'), 'a checkpoint'), 'checkpoint');
+  const stored = unsealCheckpoint(
+    assertDefined(records.get('checkpoint'), 'a checkpoint'),
+    'checkpoint',
+  );
   const view = isPlainRecord(stored.view) ? { ...stored.view, safetyMemory: undefined } : undefined;
   records.set('checkpoint', sealCheckpoint({ ...stored, view }));
   const { safety, history } = await panelOf(await page.reload());
   expect(history).toEqual({ since: stored.at, operations: [] });
-  expect(safety.find(({ property }) => property === 'linearizability')).toMatchObject({ state: 'holds', checks: 1 });
+  expect(safety.find(({ property }) => property === 'linearizability')).toMatchObject({
+    state: 'holds',
+    checks: 1,
+  });
 });

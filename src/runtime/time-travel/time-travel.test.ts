@@ -8,7 +8,13 @@ import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import type { BookmarkView, BranchView, SimController, Notice, Update } from '#protocol/controller.ts';
+import type {
+  BookmarkView,
+  BranchView,
+  SimController,
+  Notice,
+  Update,
+} from '#protocol/controller.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 
@@ -80,7 +86,11 @@ class Page {
 }
 
 /** A cluster with a=1, then a=2, then a dead leader; `between` lies between the puts. */
-async function withHistory(): Promise<{ readonly page: Page; readonly between: number; readonly head: number }> {
+async function withHistory(): Promise<{
+  readonly page: Page;
+  readonly between: number;
+  readonly head: number;
+}> {
   const page = await Page.open();
   await page.until(() => page.frame.headline.type === 'leader');
   await page.controller.setSpeed({ type: 'fixed', rate: 4 });
@@ -95,7 +105,11 @@ async function withHistory(): Promise<{ readonly page: Page; readonly between: n
 }
 
 /** What must be the same whenever an instant is shown. */
-const pictureOf = ({ members, messages, headline }: Frame): unknown => ({ members, messages, headline });
+const pictureOf = ({ members, messages, headline }: Frame): unknown => ({
+  members,
+  messages,
+  headline,
+});
 
 describe('looking at the past', () => {
   it('shows the instant as it was, and the present as it is when it is left', async () => {
@@ -103,7 +117,13 @@ describe('looking at the past', () => {
     const present = pictureOf(page.frame);
     expect(await page.get('a')).toBe('2');
     await page.controller.seek(between);
-    expect(page.frame).toMatchObject({ now: between, looking: true, playing: false, rate: 0, head });
+    expect(page.frame).toMatchObject({
+      now: between,
+      looking: true,
+      playing: false,
+      rate: 0,
+      head,
+    });
     expect(await page.get('a')).toBe('1');
     expect(page.frame.members.every((m) => m.life === 'up')).toBe(true);
     expect(page.feed.every((item) => item.at <= between)).toBe(true);
@@ -131,7 +151,9 @@ describe('looking at the past', () => {
     const taken = vi.spyOn(CheckpointCache.prototype, 'takeUnproved');
     const { page } = await withHistory();
     await page.tab.passUntil(() => false, 2 * SECOND);
-    const gaps = taken.mock.results.map(({ value }) => value as { readonly from: number; readonly to: number }); // what it gives, where there are checkpoints
+    const gaps = taken.mock.results.map(
+      ({ value }) => value as { readonly from: number; readonly to: number },
+    ); // what it gives, where there are checkpoints
     taken.mockRestore();
     expect(gaps.map(({ from }) => from)).toEqual([-1, ...gaps.slice(0, -1).map(({ to }) => to)]);
     expect(gaps).toHaveLength(3);
@@ -139,28 +161,43 @@ describe('looking at the past', () => {
   });
 
   it('is held against it as it is lived again, up to the head: one mark that is another is told of', async () => {
-    const real = Object.getOwnPropertyDescriptor(TraceMarks.prototype, 'note')?.value as TraceMarks['note']; // what it is
+    const real = Object.getOwnPropertyDescriptor(TraceMarks.prototype, 'note')
+      ?.value as TraceMarks['note']; // what it is
     let tampered = 0;
-    const note = vi.spyOn(TraceMarks.prototype, 'note').mockImplementation(function (this: TraceMarks, at, hash) {
+    const note = vi.spyOn(TraceMarks.prototype, 'note').mockImplementation(function (
+      this: TraceMarks,
+      at,
+      hash,
+    ) {
       const isIt = at >= 11 * SECOND && tampered === 0;
       real.call(this, at, isIt ? () => 'f'.repeat(64) : hash);
       if (isIt && this.after(11 * SECOND - 1) !== undefined) tampered = at;
     });
     const { page, head } = await withHistory();
-    const told = (): readonly string[] => page.notices.flatMap((notice) => (notice.type === 'engine-failed' ? [notice.detail] : []));
+    const told = (): readonly string[] =>
+      page.notices.flatMap((notice) => (notice.type === 'engine-failed' ? [notice.detail] : []));
     await page.controller.seek(4 * SECOND);
     expect(told()).toEqual([]);
     await page.controller.play();
     await page.until(() => page.frame.now >= head, 60 * SECOND);
     note.mockRestore();
-    expect(told()).toEqual([`Error: the run played again up to ${tampered} µs has another trace than it had`]);
+    expect(told()).toEqual([
+      `Error: the run played again up to ${tampered} µs has another trace than it had`,
+    ]);
     expect(page.branches).toHaveLength(1);
   });
 
   it('gives the same picture however it is come to', async () => {
     const { page, between } = await withHistory();
     const pictures = new Map<number, unknown>();
-    const times = [0, between / 3, between - 1, between, between + 500_000, between + 2 * SECOND].map(Math.floor);
+    const times = [
+      0,
+      between / 3,
+      between - 1,
+      between,
+      between + 500_000,
+      between + 2 * SECOND,
+    ].map(Math.floor);
     for (const at of times) {
       await page.controller.seek(at);
       pictures.set(at, pictureOf(page.frame));
@@ -193,12 +230,26 @@ describe('the history of a run', () => {
     expect(history.members).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
     expect(history.clients).toEqual(['you']);
     const kinds = new Set(history.flights.map((flight) => flight.kind));
-    for (const kind of ['call', 'reply', 'append', 'append-ack', 'heartbeat', 'pre-vote', 'vote', 'vote-grant'] as const)
+    for (const kind of [
+      'call',
+      'reply',
+      'append',
+      'append-ack',
+      'heartbeat',
+      'pre-vote',
+      'vote',
+      'vote-grant',
+    ] as const)
       expect(kinds).toContain(kind);
-    for (const { sentAt, endedAt } of history.flights) expect(endedAt ?? Infinity).toBeGreaterThanOrEqual(sentAt);
+    for (const { sentAt, endedAt } of history.flights)
+      expect(endedAt ?? Infinity).toBeGreaterThanOrEqual(sentAt);
     expect(history.flights.some((flight) => flight.lost)).toBe(true); // to the dead leader
-    expect(history.flights.find((flight) => flight.kind === 'append' && flight.label === 'put a 1')).toBeDefined();
-    expect(new Set(history.roles.map((record) => record.role))).toEqual(new Set(['follower', 'pre-candidate', 'candidate', 'leader']));
+    expect(
+      history.flights.find((flight) => flight.kind === 'append' && flight.label === 'put a 1'),
+    ).toBeDefined();
+    expect(new Set(history.roles.map((record) => record.role))).toEqual(
+      new Set(['follower', 'pre-candidate', 'candidate', 'leader']),
+    );
     expect(history.lives.at(-1)).toMatchObject({ life: 'dead' });
     expect(history.saves.length).toBeGreaterThan(5);
     expect(history.saves.every((save) => (save.to ?? 0) > save.from)).toBe(true);
@@ -335,7 +386,11 @@ describe('undo', () => {
     expect(await page.controller.requests()).toEqual(asked);
     expect(page.frame.members.every((member) => member.life === 'up')).toBe(true);
     expect(page.frame).toMatchObject({ playing: false, looking: false });
-    expect(page.notices.at(-1)).toMatchObject({ type: 'undone', left: 1, line: 'play kill leader' });
+    expect(page.notices.at(-1)).toMatchObject({
+      type: 'undone',
+      left: 1,
+      line: 'play kill leader',
+    });
     expect(page.branches.map(({ id, current }) => [id, current])).toEqual([
       [1, false],
       [2, true],
@@ -384,8 +439,11 @@ describe('the log further back', () => {
     const { page } = await withHistory();
     const { members } = await page.controller.log({ from: 1, to: 1000 });
     expect(members.map(({ name }) => name)).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
-    for (const { cells } of members) expect(cells.map(({ label }) => label)).toEqual(expect.arrayContaining(['a=1', 'a=2']));
-    expect(members.flatMap(({ cells }) => cells).filter((cell) => cell.applied && !cell.committed)).toEqual([]);
+    for (const { cells } of members)
+      expect(cells.map(({ label }) => label)).toEqual(expect.arrayContaining(['a=1', 'a=2']));
+    expect(
+      members.flatMap(({ cells }) => cells).filter((cell) => cell.applied && !cell.committed),
+    ).toEqual([]);
   });
 });
 
@@ -394,7 +452,14 @@ describe('a step of one state change', () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
     const states = (): unknown =>
-      page.frame.members.map(({ role, term, commit, life, vote, lead }) => [role, term, commit, life, vote, lead]);
+      page.frame.members.map(({ role, term, commit, life, vote, lead }) => [
+        role,
+        term,
+        commit,
+        life,
+        vote,
+        lead,
+      ]);
     const before = states();
     await page.controller.step('state');
     expect(states()).not.toEqual(before);

@@ -10,7 +10,12 @@ import type { Branch, BranchState } from '#runtime/run/branches.ts';
 import { compareBranches } from '#runtime/time-travel/replay/compare-branches.ts';
 import type { Environment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { leadsThere, OlderPast, type OlderSetup, type Proof } from '#runtime/time-travel/older-past.ts';
+import {
+  leadsThere,
+  OlderPast,
+  type OlderSetup,
+  type Proof,
+} from '#runtime/time-travel/older-past.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { PastFiller } from '#runtime/time-travel/replay/checkpoint-backfill.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
@@ -93,7 +98,9 @@ export class TimeTravel {
     this.leave();
     this.#older = takenOver && new OlderPast({ ...takenOver, origin, pool: this.branches.pool });
     for (const branch of this.branches.all) {
-      const isTakenOver = takenOver !== undefined && (branch === this.branches.current || leadsThere(branch, takenOver));
+      const isTakenOver =
+        takenOver !== undefined &&
+        (branch === this.branches.current || leadsThere(branch, takenOver));
       const first = isTakenOver ? takenOver.from : origin;
       if (first === undefined) continue;
       this.branches.pastOf(branch.id).add(first);
@@ -141,7 +148,8 @@ export class TimeTravel {
     const proof = older?.takeProof();
     if (proof?.type === 'other') this.#isForgettingTold = false;
     if (proof?.type !== 'same') return proof?.type;
-    for (const past of this.branches.pasts) if (past.floor === older?.from.at) past.reachBack(proof.past.fork(past.floor));
+    for (const past of this.branches.pasts)
+      if (past.floor === older?.from.at) past.reachBack(proof.past.fork(past.floor));
     proof.past.clear();
     this.#older = undefined;
     return 'same';
@@ -169,7 +177,10 @@ export class TimeTravel {
   async learnGiven(run: LiveRun, head: number): Promise<string | undefined> {
     const { past, branches } = this;
     this.#unseenPast = past;
-    const whole = await replayTo(head, this.#replay(run, { isStale: () => branches !== this.branches }));
+    const whole = await replayTo(
+      head,
+      this.#replay(run, { isStale: () => branches !== this.branches }),
+    );
     if (whole === undefined) return undefined;
     const trace = whole.sim.traceHash().hash;
     if (past === this.past && this.whole.recordedHead === head) this.whole.learn(whole, trace);
@@ -182,12 +193,20 @@ export class TimeTravel {
    */
   passes(run: LiveRun, before: number): void {
     const missed = this.past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
-    if (missed !== undefined) this.#onDiffers(`the run played again up to ${missed.at} µs has another trace than it had`);
+    if (missed !== undefined)
+      this.#onDiffers(`the run played again up to ${missed.at} µs has another trace than it had`);
   }
 
   /** How a run is replayed: on the present branch, from its checkpoints, to its end, if nothing else is said. */
   #replay(run: LiveRun, own: Partial<Replay> = {}): Replay {
-    return { environment: this.#environment, spec: run.sim.spec(), past: this.past, known: undefined, isStale: () => false, ...own };
+    return {
+      environment: this.#environment,
+      spec: run.sim.spec(),
+      past: this.past,
+      known: undefined,
+      isStale: () => false,
+      ...own,
+    };
   }
 
   /**
@@ -195,7 +214,9 @@ export class TimeTravel {
    * cannot be gone to.
    */
   recall(run: LiveRun, at: number): Promise<LiveRun | undefined> | undefined {
-    return at < this.#earliest ? undefined : this.#askedInstant.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
+    return at < this.#earliest
+      ? undefined
+      : this.#askedInstant.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
   }
 
   /** A replay that is under way gives up for what is asked for now. */
@@ -216,7 +237,8 @@ export class TimeTravel {
     const { past } = this;
     if (this.#environment.now() - this.#lookedAt < IDLE_MILLIS * 1000) return;
     const lookNumber = this.#lookNumber;
-    if (this.#older?.isOpen === true) return void this.#older.prove(this.#environment, this.#isOver(lookNumber));
+    if (this.#older?.isOpen === true)
+      return void this.#older.prove(this.#environment, this.#isOver(lookNumber));
     if (!this.#filler.wants(past)) return;
     const isStale = (): boolean => lookNumber !== this.#lookNumber || past !== this.past;
     void this.#filler.fill(this.#replay(run, { isStale, onDiffers: this.#onDiffers }), run.played);
@@ -242,7 +264,10 @@ export class TimeTravel {
     // the first look from the beginning, so that a link shows the same page on fast and slow machines.
     const isFirstLook = this.#unseenPast === this.past && this.whole.recordedHead >= 0;
     this.#unseenPast = undefined;
-    const found = await replayTo(until, { ...replay, startBy: isFirstLook ? this.#earliest : undefined });
+    const found = await replayTo(until, {
+      ...replay,
+      startBy: isFirstLook ? this.#earliest : undefined,
+    });
     if (found === undefined) return;
     this.#replica = found;
     this.#looking = true;
@@ -258,7 +283,10 @@ export class TimeTravel {
     const { past } = this;
     const from = this.#warmUp.next(run, past);
     if (from === undefined) return;
-    this.#proveLater(from, this.#replay(run, { isStale: () => past !== this.past, onDiffers: this.#onDiffers }));
+    this.#proveLater(
+      from,
+      this.#replay(run, { isStale: () => past !== this.past, onDiffers: this.#onDiffers }),
+    );
   }
 
   /**
@@ -269,7 +297,8 @@ export class TimeTravel {
     this.#environment.after(IDLE_MILLIS, () => {
       if (replay.isStale()) return;
       const gap = replay.past.takeUnproved(at);
-      if (gap !== undefined) void proveGap(gap, replay).catch((error: unknown) => this.#onDiffers(String(error)));
+      if (gap !== undefined)
+        void proveGap(gap, replay).catch((error: unknown) => this.#onDiffers(String(error)));
     });
   }
 
@@ -277,7 +306,9 @@ export class TimeTravel {
   async lookBack(run: LiveRun, size: StepSize, lookNumber: number): Promise<void> {
     const from = (this.looking ?? run).played;
     const replay = this.#replay(run, { isStale: this.#isOver(lookNumber) });
-    for (const base of [...this.past.times, this.#earliest].filter((time) => time < from).sort((a, b) => b - a)) {
+    for (const base of [...this.past.times, this.#earliest]
+      .filter((time) => time < from)
+      .sort((a, b) => b - a)) {
       const steps = await replayTo(base, replay);
       if (steps === undefined) return;
       let last: number | undefined;
@@ -287,7 +318,8 @@ export class TimeTravel {
         steps.terminals.take();
         if (steps.played === at) break;
       }
-      if (last !== undefined && (last > base || base === this.#earliest)) return this.look(run, last, lookNumber);
+      if (last !== undefined && (last > base || base === this.#earliest))
+        return this.look(run, last, lookNumber);
     }
   }
 
@@ -335,7 +367,12 @@ export class TimeTravel {
     });
     if (left === undefined || right === undefined) return undefined;
     const lookNumber = this.#lookNumber;
-    return compareBranches(this.#environment, run.sim.spec(), [left, right], this.#isOver(lookNumber));
+    return compareBranches(
+      this.#environment,
+      run.sim.spec(),
+      [left, right],
+      this.#isOver(lookNumber),
+    );
   }
 
   /** The present run `from` is left for another branch: it goes on as `run`, at the head of that. */

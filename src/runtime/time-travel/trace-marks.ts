@@ -29,7 +29,8 @@ export class TraceMarks {
   note(at: number, hash: () => string): void {
     const last = this.#marks.at(-1);
     if (at < 0 || (last !== undefined && at < last.at + MARK_INTERVAL_MICROS)) return;
-    if (this.#marks.length >= MARKS_MAX) this.#marks = this.#marks.filter((_, i) => i >= MARKS_MAX / 2 || i % 2 === 0);
+    if (this.#marks.length >= MARKS_MAX)
+      this.#marks = this.#marks.filter((_, i) => i >= MARKS_MAX / 2 || i % 2 === 0);
     this.#marks.push({ at, hash: hash() });
   }
 
@@ -51,7 +52,9 @@ export class TraceMarks {
    */
   missed(before: number, at: number, hash: () => string): TraceMark | undefined {
     const mark = this.after(before);
-    return mark === undefined || mark.at > at || (mark.at === at && mark.hash === hash()) ? undefined : mark;
+    return mark === undefined || mark.at > at || (mark.at === at && mark.hash === hash())
+      ? undefined
+      : mark;
   }
 
   /** Those of a branch that has all up to and with `at` in common with this one. */

@@ -28,12 +28,16 @@ export function partsOf(view: Serializable): readonly Bytes[] {
 
 /** What holds the parts together: a list is the number of its items, any other value null; both stand in `items`. */
 function frameOf(value: Serializable, items: Bytes[]): Serializable {
-  if (isPlainRecord(value)) return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, frameOf(each, items)]));
+  if (isPlainRecord(value))
+    return Object.fromEntries(
+      Object.entries(value).map(([name, each]) => [name, frameOf(each, items)]),
+    );
   if (!Array.isArray(value)) {
     items.push(encodePlain(value));
     return null;
   }
-  for (const item of value as readonly Serializable[]) /* isArray forgets the items' type */ items.push(encodeItem(item));
+  for (const item of value as readonly Serializable[])
+    /* isArray forgets the items' type */ items.push(encodeItem(item));
   return value.length;
 }
 
@@ -41,9 +45,11 @@ function frameOf(value: Serializable, items: Bytes[]): Serializable {
 export function viewOf([frame, ...items]: readonly Bytes[]): Serializable {
   if (frame === undefined) throw new DecodeError('a view of no parts');
   let at = 0;
-  const take = (count: number): readonly Serializable[] => items.slice(at, (at += count)).map(decodePlain);
+  const take = (count: number): readonly Serializable[] =>
+    items.slice(at, (at += count)).map(decodePlain);
   const fill = (part: Serializable): Serializable => {
-    if (isPlainRecord(part)) return Object.fromEntries(Object.entries(part).map(([name, each]) => [name, fill(each)]));
+    if (isPlainRecord(part))
+      return Object.fromEntries(Object.entries(part).map(([name, each]) => [name, fill(each)]));
     return typeof part === 'number' ? take(part) : take(1)[0];
   };
   return fill(decodePlain(frame));

@@ -21,7 +21,16 @@ interface Recorded {
   readonly window: TraceWindow | undefined;
 }
 
-const NO_HISTORY: SpaceTimeData = { since: 0, members: [], clients: [], flights: [], roles: [], lives: [], saves: [], applied: [] };
+const NO_HISTORY: SpaceTimeData = {
+  since: 0,
+  members: [],
+  clients: [],
+  flights: [],
+  roles: [],
+  lives: [],
+  saves: [],
+  applied: [],
+};
 
 /** Mutable; of the branch that the conductor plays. */
 export class WholeBranch {
@@ -55,12 +64,14 @@ export class WholeBranch {
 
   /** The run that was given away was replayed up to its head. */
   learn(whole: LiveRun, trace: string): void {
-    if (this.#recorded !== undefined) this.#recorded = { ...this.#recorded, tape: whole.tape.items, trace };
+    if (this.#recorded !== undefined)
+      this.#recorded = { ...this.#recorded, tape: whole.tape.items, trace };
   }
 
   /** Keeps what the replica that is looked at knows, too. */
   keepTape(run: LiveRun): void {
-    if (this.#recorded !== undefined) this.#recorded = { ...this.#recorded, tape: this.tapeOf(run) };
+    if (this.#recorded !== undefined)
+      this.#recorded = { ...this.#recorded, tape: this.tapeOf(run) };
   }
 
   /** The furthest instant of the branch whose trace is known, for whoever is given the run. */
@@ -68,8 +79,11 @@ export class WholeBranch {
     const { head = -1, trace } = this.#recorded ?? {};
     if (trace !== undefined && head >= run.played) return { at: head, trace };
     const looked = this.#looking();
-    const { played, playhead, sim } = looked !== undefined && looked.played > run.played ? looked : run;
-    return played < 0 ? undefined : { at: Math.max(played, Math.floor(playhead)), trace: sim.traceHash().hash };
+    const { played, playhead, sim } =
+      looked !== undefined && looked.played > run.played ? looked : run;
+    return played < 0
+      ? undefined
+      : { at: Math.max(played, Math.floor(playhead)), trace: sim.traceHash().hash };
   }
 
   /** The tape of the whole branch. */
@@ -78,7 +92,9 @@ export class WholeBranch {
     if (recorded === undefined) return run.tape.items;
     // A run that was given away has played nothing yet: what is looked at knows more than it.
     const looked = this.#looking()?.tape.items ?? [];
-    return [run.tape.items, recorded.tape, looked].reduce((longest, tape) => (tape.length > longest.length ? tape : longest));
+    return [run.tape.items, recorded.tape, looked].reduce((longest, tape) =>
+      tape.length > longest.length ? tape : longest,
+    );
   }
 
   /**
@@ -95,7 +111,9 @@ export class WholeBranch {
   /** The replica of a run that was given away and has hardly played yet: it knows what the run does not. */
   #deeper(run: LiveRun): LiveRun | undefined {
     const replica = this.#looking();
-    return this.#recorded !== undefined && replica !== undefined && replica.played > run.played ? replica : undefined;
+    return this.#recorded !== undefined && replica !== undefined && replica.played > run.played
+      ? replica
+      : undefined;
   }
 
   #historyOf(run: LiveRun): HistoryBuilder {

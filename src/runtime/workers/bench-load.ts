@@ -44,9 +44,16 @@ interface Meter {
 }
 
 /** @param now wall µs */
-export async function benchLoad(options: LoadBenchOptions, newHost: () => Promise<MemberHost>, now: () => number): Promise<LoadBench> {
+export async function benchLoad(
+  options: LoadBenchOptions,
+  newHost: () => Promise<MemberHost>,
+  now: () => number,
+): Promise<LoadBench> {
   const host = await newHost();
-  const sim = Simulator.begin({ spec: newRunSpec(1, runOptions(options)), programs: LOAD_PROGRAMS });
+  const sim = Simulator.begin({
+    spec: newRunSpec(1, runOptions(options)),
+    programs: LOAD_PROGRAMS,
+  });
   const meter: Meter = { instants: 0, waited: 0 };
   try {
     while (leaderName(sim) === undefined || sim.now < 3_000_000) {
@@ -99,7 +106,12 @@ function answeredTo(sim: Simulator, load: string): number {
 }
 
 /** All clients ask the leader, as etcd's own benchmark does. @param count how often in all; 0: without end */
-function startClients(sim: Simulator, options: LoadBenchOptions, load: string, count: number): void {
+function startClients(
+  sim: Simulator,
+  options: LoadBenchOptions,
+  load: string,
+  count: number,
+): void {
   const leader = sim.core.slots.find((s) => s.name === leaderName(sim));
   const endpoint = endpointOf(leader?.config.clientUrls[0] ?? '');
   const argv = [
@@ -116,21 +128,42 @@ function startClients(sim: Simulator, options: LoadBenchOptions, load: string, c
     String(count),
     ...(options.gets === true ? ['--get'] : []),
   ];
-  const result = sim.submit({ type: 'start', process: load, client: 'load', argv, env: {}, stdin: undefined, columns: 0 });
+  const result = sim.submit({
+    type: 'start',
+    process: load,
+    client: 'load',
+    argv,
+    env: {},
+    stdin: undefined,
+    columns: 0,
+  });
   if (result.type === 'error') throw new Error(result.message);
 }
 
-async function playFor(wallMillis: number, sim: Simulator, host: MemberHost, meter: Meter, now: () => number): Promise<void> {
+async function playFor(
+  wallMillis: number,
+  sim: Simulator,
+  host: MemberHost,
+  meter: Meter,
+  now: () => number,
+): Promise<void> {
   const end = now() + wallMillis * 1000;
   while (now() < end) await playOne(sim, host, meter, now);
 }
 
-async function playOne(sim: Simulator, host: MemberHost, meter: Meter, now: () => number): Promise<void> {
+async function playOne(
+  sim: Simulator,
+  host: MemberHost,
+  meter: Meter,
+  now: () => number,
+): Promise<void> {
   const { work } = sim.collect();
   const asked = now();
   const [first] = work;
   const results =
-    first !== undefined && work.length === 1 ? [await host.perform(first)] : await Promise.all(work.map((w) => host.perform(w)));
+    first !== undefined && work.length === 1
+      ? [await host.perform(first)]
+      : await Promise.all(work.map((w) => host.perform(w)));
   meter.waited += now() - asked;
   meter.instants++;
   sim.complete(results);

@@ -1,7 +1,12 @@
 /** The contract of hosts (sim/hosts/contract.ts), played on members that answer later. */
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { nodeHostContract, type ContractCase, type HostAnswer, type HostCall } from '#sim/hosts/contract.ts';
+import {
+  nodeHostContract,
+  type ContractCase,
+  type HostAnswer,
+  type HostCall,
+} from '#sim/hosts/contract.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
@@ -20,7 +25,15 @@ const LOAD: readonly TimedCommand[] = [
       type: 'start',
       process: 'w',
       client: 'w',
-      argv: ['writer', '--endpoints', '127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579', '--lanes', '4', '--pause-ms', '20'],
+      argv: [
+        'writer',
+        '--endpoints',
+        '127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579',
+        '--lanes',
+        '4',
+        '--pause-ms',
+        '20',
+      ],
       env: {},
       stdin: undefined,
       columns: 0,
@@ -29,14 +42,23 @@ const LOAD: readonly TimedCommand[] = [
 ];
 
 /** Plays every case; none stops the others. */
-export async function playContract(newHost: () => Promise<MemberHost>): Promise<readonly ContractReport[]> {
+export async function playContract(
+  newHost: () => Promise<MemberHost>,
+): Promise<readonly ContractReport[]> {
   const reports: ContractReport[] = [];
-  for (const one of nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load: LOAD })) {
+  for (const one of nodeHostContract({
+    reference: createEtcdHost,
+    programs: LOAD_PROGRAMS,
+    load: LOAD,
+  })) {
     try {
       await playCase(one, newHost);
       reports.push({ name: one.name, error: undefined });
     } catch (error) {
-      reports.push({ name: one.name, error: error instanceof Error ? error.message : String(error) });
+      reports.push({
+        name: one.name,
+        error: error instanceof Error ? error.message : String(error),
+      });
     }
   }
   return reports;
@@ -51,7 +73,10 @@ async function playCase(one: ContractCase, newHost: () => Promise<MemberHost>): 
         host = await newHost();
         return { type: 'done' };
       case 'perform':
-        return { type: 'results', results: await Promise.all(call.work.map((work) => host.perform(work))) };
+        return {
+          type: 'results',
+          results: await Promise.all(call.work.map((work) => host.perform(work))),
+        };
       case 'inspect':
         return { type: 'inspected', answer: await host.inspect(call.actor, call.question) };
       case 'checkpoint':

@@ -11,7 +11,12 @@ import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { NodeClient, NodeError, type After, type WorkerPort } from '#runtime/workers/node-client.ts';
+import {
+  NodeClient,
+  NodeError,
+  type After,
+  type WorkerPort,
+} from '#runtime/workers/node-client.ts';
 import type { NodeReply, NodeRequest, SentBlock } from '#runtime/workers/node-message.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
 import {
@@ -95,8 +100,11 @@ export class WorkerMemberHost implements MemberHost {
 
   perform(work: MemberWork): Promise<MemberResult> {
     const place = this.#place(work.actor);
-    for (const op of work.ops) if (op.type === 'start') place.how = { config: op.config, info: op.info };
-    return place.known === undefined ? Promise.resolve(performWork(place.here, work)) : this.#performThere(place, place.known, work);
+    for (const op of work.ops)
+      if (op.type === 'start') place.how = { config: op.config, info: op.info };
+    return place.known === undefined
+      ? Promise.resolve(performWork(place.here, work))
+      : this.#performThere(place, place.known, work);
   }
 
   async #performThere(place: Place, known: Known, work: MemberWork): Promise<MemberResult> {
@@ -104,7 +112,8 @@ export class WorkerMemberHost implements MemberHost {
     if (reply === undefined) return performWork(place.here, work);
     known.since.push(work);
     known.size += sizeOf(work);
-    if (known.since.length > SINCE_MAX || known.size > SINCE_BYTES_MAX) await this.checkpoint(work.actor);
+    if (known.since.length > SINCE_MAX || known.size > SINCE_BYTES_MAX)
+      await this.checkpoint(work.actor);
     return { actor: work.actor, outputs: reply.outputs };
   }
 
@@ -122,7 +131,9 @@ export class WorkerMemberHost implements MemberHost {
     const before = [...known.checkpoint.stateBlocks, ...known.checkpoint.diskBlocks];
     const whole = (blocks: readonly SentBlock[]): readonly Bytes[] =>
       blocks.map((block) =>
-        typeof block === 'number' ? assertDefined(before[block], () => `block ${block} of the checkpoint before`) : block,
+        typeof block === 'number'
+          ? assertDefined(before[block], () => `block ${block} of the checkpoint before`)
+          : block,
       );
     const { stateBlocks, diskBlocks, ...own } = reply.checkpoint;
     const checkpoint = { ...own, stateBlocks: whole(stateBlocks), diskBlocks: whole(diskBlocks) };
@@ -145,7 +156,11 @@ export class WorkerMemberHost implements MemberHost {
   }
 
   /** Asks the worker that has a member; undefined if none has it, perhaps because it was lost over this. */
-  async #ask<T extends NodeReply['type']>(place: Place, request: NodeRequest, type: T): Promise<ReplyOf<T> | undefined> {
+  async #ask<T extends NodeReply['type']>(
+    place: Place,
+    request: NodeRequest,
+    type: T,
+  ): Promise<ReplyOf<T> | undefined> {
     const { known, worker } = place;
     if (known === undefined || worker === undefined) return undefined;
     try {
@@ -207,7 +222,15 @@ export class WorkerMemberHost implements MemberHost {
     const found = this.#places.get(actor);
     if (found !== undefined) return found;
     const here = new InProcessHost(this.#setup.memberKind);
-    const place: Place = { actor, here, known: undefined, how: undefined, worker: undefined, isLoaded: false, losses: 0 };
+    const place: Place = {
+      actor,
+      here,
+      known: undefined,
+      how: undefined,
+      worker: undefined,
+      isLoaded: false,
+      losses: 0,
+    };
     this.#places.set(actor, place);
     return place;
   }
@@ -221,7 +244,8 @@ function sizeOf({ ops }: MemberWork): number {
   for (const op of ops) {
     if (op.type === 'files') for (const file of op.files) bytes += file.bytes.length;
     if (op.type !== 'step') continue;
-    for (const item of op.input.items) bytes += 'message' in item ? item.message.length : 'body' in item ? item.body.length : 0;
+    for (const item of op.input.items)
+      bytes += 'message' in item ? item.message.length : 'body' in item ? item.body.length : 0;
   }
   return bytes;
 }

@@ -3,7 +3,12 @@
  * dies, fails to load, or does not answer within a minute.
  */
 
-import { decodeReply, encodeRequest, type NodeReply, type NodeRequest } from '#runtime/workers/node-message.ts';
+import {
+  decodeReply,
+  encodeRequest,
+  type NodeReply,
+  type NodeRequest,
+} from '#runtime/workers/node-message.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** A worker, as far as it is used here; a test puts something in memory in its place. */
@@ -59,7 +64,8 @@ export class NodeClient {
     const number = this.#next++;
     return new Promise((resolve, reject) => {
       this.#pending.set(number, {
-        resolve: (reply) => (reply.type === 'failed' ? reject(new NodeError(reply.message)) : resolve(reply)),
+        resolve: (reply) =>
+          reply.type === 'failed' ? reject(new NodeError(reply.message)) : resolve(reply),
         reject,
       });
       this.#port.post(encodeRequest(number, request));
@@ -85,7 +91,8 @@ export class NodeClient {
     const first = this.#next;
     this.#cancelWatch = this.#after(SILENCE_MILLIS, () => {
       this.#cancelWatch = undefined;
-      for (const number of this.#pending.keys()) if (number < first) return this.#die(`no answer for ${SILENCE_MILLIS / 1000} s`);
+      for (const number of this.#pending.keys())
+        if (number < first) return this.#die(`no answer for ${SILENCE_MILLIS / 1000} s`);
       if (this.#pending.size > 0) this.#watch();
     });
   }

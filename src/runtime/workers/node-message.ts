@@ -8,18 +8,37 @@ import { eventIdFromNumber, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { asPlain, decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
-import type { InspectQuery, MemberConfig, StartInfo, StepOutput } from '#etcd/server/contract/step.ts';
-import { readStepInput, readStepOutput, writeStepInput, writeStepOutput } from '#runtime/workers/step-codec.ts';
+import type {
+  InspectQuery,
+  MemberConfig,
+  StartInfo,
+  StepOutput,
+} from '#etcd/server/contract/step.ts';
+import {
+  readStepInput,
+  readStepOutput,
+  writeStepInput,
+  writeStepOutput,
+} from '#runtime/workers/step-codec.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 import { readBlocks, writeBlocks } from '#sim/simulator/checkpoint.ts';
-import type { DiskOnExit, MemberCheckpoint, MemberOp, RestoreInfo } from '#sim/state/member-host.ts';
+import type {
+  DiskOnExit,
+  MemberCheckpoint,
+  MemberOp,
+  RestoreInfo,
+} from '#sim/state/member-host.ts';
 
 export type NodeRequest =
   | { readonly type: 'perform'; readonly ops: readonly MemberOp[] }
   | { readonly type: 'inspect'; readonly question: InspectQuery }
   | { readonly type: 'checkpoint' }
   /** The worker has this member from now on. `how`: undefined for one that was never started. */
-  | { readonly type: 'restore'; readonly checkpoint: MemberCheckpoint; readonly how: RestoreInfo | undefined };
+  | {
+      readonly type: 'restore';
+      readonly checkpoint: MemberCheckpoint;
+      readonly how: RestoreInfo | undefined;
+    };
 
 /**
  * A block of a checkpoint: itself, or its place among the blocks of the reply before (those of the state, then those of
@@ -114,7 +133,11 @@ function readOp(r: Reader): MemberOp {
   if (tag === 1) return { type: 'start', config: readConfig(r), info: readInfo(r) };
   if (tag === 2) return { type: 'kill', disk: readFate(r) };
   if (tag === 3)
-    return { type: 'files', folder: r.text(), files: Array.from({ length: r.varint() }, () => ({ name: r.text(), bytes: r.bytes() })) };
+    return {
+      type: 'files',
+      folder: r.text(),
+      files: Array.from({ length: r.varint() }, () => ({ name: r.text(), bytes: r.bytes() })),
+    };
   if (tag === 4) return { type: 'disk', damage: readPlain(r) as unknown as DiskDamage }; // written by writeOp of the same build
   throw new DecodeError(`unknown member operation ${tag}`);
 }
@@ -124,7 +147,8 @@ function writeOps(w: Writer, ops: readonly MemberOp[]): void {
   for (const op of ops) writeOp(w, op);
 }
 
-const readOps = (r: Reader): readonly MemberOp[] => Array.from({ length: r.varint() }, () => readOp(r));
+const readOps = (r: Reader): readonly MemberOp[] =>
+  Array.from({ length: r.varint() }, () => readOp(r));
 
 function writeCheckpoint(w: Writer, c: MemberCheckpoint): void {
   w.varint(c.actor).bool(c.state !== undefined);
@@ -136,7 +160,13 @@ function writeCheckpoint(w: Writer, c: MemberCheckpoint): void {
 
 function readCheckpoint(r: Reader): MemberCheckpoint {
   const actor = r.varint();
-  return { actor, state: r.bool() ? r.bytes() : undefined, disk: r.bytes(), stateBlocks: readBlocks(r), diskBlocks: readBlocks(r) };
+  return {
+    actor,
+    state: r.bool() ? r.bytes() : undefined,
+    disk: r.bytes(),
+    stateBlocks: readBlocks(r),
+    diskBlocks: readBlocks(r),
+  };
 }
 
 function writeSent(w: Writer, c: SentCheckpoint): void {
@@ -200,7 +230,10 @@ export function encodeRequest(number: number, request: NodeRequest): Uint8Array<
 }
 
 /** Reads a request; byte fields are views into the buffer. @throws DecodeError */
-export function decodeRequest(bytes: Bytes): { readonly number: number; readonly request: NodeRequest } {
+export function decodeRequest(bytes: Bytes): {
+  readonly number: number;
+  readonly request: NodeRequest;
+} {
   const r = new Reader(bytes);
   const number = r.varint();
   return { number, request: readRequest(r) };
@@ -216,7 +249,11 @@ function readRequest(r: Reader): NodeRequest {
     case REQUEST.checkpoint:
       return { type: 'checkpoint' };
     case REQUEST.restore:
-      return { type: 'restore', checkpoint: readCheckpoint(r), how: r.bool() ? { config: readConfig(r), info: readInfo(r) } : undefined };
+      return {
+        type: 'restore',
+        checkpoint: readCheckpoint(r),
+        how: r.bool() ? { config: readConfig(r), info: readInfo(r) } : undefined,
+      };
     default:
       throw new DecodeError(`unknown request ${tag}`);
   }
@@ -261,7 +298,10 @@ function readReply(r: Reader): NodeReply {
     case REPLY.done:
       return { type: 'done' };
     case REPLY.performed:
-      return { type: 'performed', outputs: Array.from({ length: r.varint() }, () => readStepOutput(r)) };
+      return {
+        type: 'performed',
+        outputs: Array.from({ length: r.varint() }, () => readStepOutput(r)),
+      };
     case REPLY.answer:
       return { type: 'answer', answer: readPlain(r) };
     case REPLY.checkpoint:

@@ -2,7 +2,12 @@
 
 import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { NodeReply, NodeRequest, SentBlock, SentCheckpoint } from '#runtime/workers/node-message.ts';
+import type {
+  NodeReply,
+  NodeRequest,
+  SentBlock,
+  SentCheckpoint,
+} from '#runtime/workers/node-message.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
 import { performWork, type MemberCheckpoint } from '#sim/state/member-host.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
@@ -23,18 +28,27 @@ export class NodeRuntime {
     try {
       return this.#answer(request);
     } catch (error) {
-      return { type: 'failed', message: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+      return {
+        type: 'failed',
+        message: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
+      };
     }
   }
 
   #answer(request: NodeRequest): NodeReply {
     switch (request.type) {
       case 'perform':
-        return { type: 'performed', outputs: performWork(this.#host, { actor: this.#actor, ops: request.ops }).outputs };
+        return {
+          type: 'performed',
+          outputs: performWork(this.#host, { actor: this.#actor, ops: request.ops }).outputs,
+        };
       case 'inspect':
         return { type: 'answer', answer: this.#host.inspect(this.#actor, request.question) };
       case 'checkpoint':
-        return { type: 'checkpoint', checkpoint: this.#shorten(this.#host.checkpoint(this.#actor)) };
+        return {
+          type: 'checkpoint',
+          checkpoint: this.#shorten(this.#host.checkpoint(this.#actor)),
+        };
       case 'restore':
         this.#actor = request.checkpoint.actor;
         this.#host.restore(request.checkpoint, request.how);
@@ -53,7 +67,12 @@ export class NodeRuntime {
   #shorten(checkpoint: MemberCheckpoint): SentCheckpoint {
     const before = this.#known;
     this.#know(checkpoint);
-    const short = (blocks: readonly Bytes[]): readonly SentBlock[] => blocks.map((block) => before.get(block) ?? block);
-    return { ...checkpoint, stateBlocks: short(checkpoint.stateBlocks), diskBlocks: short(checkpoint.diskBlocks) };
+    const short = (blocks: readonly Bytes[]): readonly SentBlock[] =>
+      blocks.map((block) => before.get(block) ?? block);
+    return {
+      ...checkpoint,
+      stateBlocks: short(checkpoint.stateBlocks),
+      diskBlocks: short(checkpoint.diskBlocks),
+    };
   }
 }

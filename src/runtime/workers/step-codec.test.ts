@@ -3,8 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { eventIdFromNumber, nodeId, simTime } from '#base/brand.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
-import type { InboxItem, MemberStatus, OutMessage, Reply, SaveRequest, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
-import { readStepInput, readStepOutput, writeStepInput, writeStepOutput } from '#runtime/workers/step-codec.ts';
+import type {
+  InboxItem,
+  MemberStatus,
+  OutMessage,
+  Reply,
+  SaveRequest,
+  StepInput,
+  StepOutput,
+} from '#etcd/server/contract/step.ts';
+import {
+  readStepInput,
+  readStepOutput,
+  writeStepInput,
+  writeStepOutput,
+} from '#runtime/workers/step-codec.ts';
 
 const text = fc.string({ unit: 'grapheme', maxLength: 12 });
 const counter = fc.nat(2 ** 31 - 1);
@@ -18,8 +31,16 @@ const headers = fc.array(fc.tuple(text, text), { maxLength: 3 });
 const item: fc.Arbitrary<InboxItem> = fc.oneof(
   fc.record({ type: fc.constant('wake' as const), cause }),
   fc.record({ type: fc.constant('election-timeout' as const), cause }),
-  fc.record({ type: fc.constant('election-timeout' as const), stepDown: fc.constant(true as const), cause }),
-  fc.record({ type: fc.constant('fail-assertion' as const), reason: fc.option(fc.string({ minLength: 1 }), { nil: undefined }), cause }),
+  fc.record({
+    type: fc.constant('election-timeout' as const),
+    stepDown: fc.constant(true as const),
+    cause,
+  }),
+  fc.record({
+    type: fc.constant('fail-assertion' as const),
+    reason: fc.option(fc.string({ minLength: 1 }), { nil: undefined }),
+    cause,
+  }),
   fc.record({ type: fc.constant('peer' as const), message: bytes, cause }),
   fc.record({
     type: fc.constant('peer' as const),
@@ -29,11 +50,26 @@ const item: fc.Arbitrary<InboxItem> = fc.oneof(
   }),
   fc.record({ type: fc.constant('unreachable' as const), peer: node, cause }),
   fc.record({ type: fc.constant('snapshot-sent' as const), peer: node, ok: fc.boolean(), cause }),
-  fc.record({ type: fc.constant('call' as const), id: callId, method: text, body: bytes, token: text, cause }),
+  fc.record({
+    type: fc.constant('call' as const),
+    id: callId,
+    method: text,
+    body: bytes,
+    token: text,
+    cause,
+  }),
   fc.record({ type: fc.constant('call-message' as const), id: callId, body: bytes, cause }),
   fc.record({ type: fc.constant('call-half-close' as const), id: callId, cause }),
   fc.record({ type: fc.constant('call-cancel' as const), id: callId, cause }),
-  fc.record({ type: fc.constant('http' as const), id: callId, method: text, target: text, headers, body: bytes, cause }),
+  fc.record({
+    type: fc.constant('http' as const),
+    id: callId,
+    method: text,
+    target: text,
+    headers,
+    body: bytes,
+    cause,
+  }),
   fc.record({ type: fc.constant('saved' as const), op: counter, cause }),
   fc.record({
     type: fc.constant('complaint' as const),
@@ -41,23 +77,54 @@ const item: fc.Arbitrary<InboxItem> = fc.oneof(
     fields: fc.dictionary(text, text).map((fields) => ({ ...fields })),
     cause,
   }),
-  fc.record({ type: fc.constant('apart' as const), peers: fc.array(node, { maxLength: 3 }), cause }),
+  fc.record({
+    type: fc.constant('apart' as const),
+    peers: fc.array(node, { maxLength: 3 }),
+    cause,
+  }),
   fc.record({ type: fc.constant('probed' as const), peer: node, micros: counter, cause }),
   fc.record({ type: fc.constant('terminate' as const), cause }),
   fc.record({ type: fc.constant('election-timer' as const), ticks: counter, cause }),
-  fc.record({ type: fc.constant('arm' as const), point: fc.constantFrom(...CRASH_POINT_NAMES, '' as const), cause }),
+  fc.record({
+    type: fc.constant('arm' as const),
+    point: fc.constantFrom(...CRASH_POINT_NAMES, '' as const),
+    cause,
+  }),
 );
 
 const reply: fc.Arbitrary<Reply> = fc.oneof(
   fc.record({ type: fc.constant('message' as const), id: callId, body: bytes, event: cause }),
-  fc.record({ type: fc.constant('end' as const), id: callId, code: fc.nat(16), message: text, event: cause }),
-  fc.record({ type: fc.constant('http-head' as const), id: callId, status: fc.nat(599), headers, event: cause }),
-  fc.record({ type: fc.constant('http-body' as const), id: callId, body: bytes, last: fc.boolean(), event: cause }),
+  fc.record({
+    type: fc.constant('end' as const),
+    id: callId,
+    code: fc.nat(16),
+    message: text,
+    event: cause,
+  }),
+  fc.record({
+    type: fc.constant('http-head' as const),
+    id: callId,
+    status: fc.nat(599),
+    headers,
+    event: cause,
+  }),
+  fc.record({
+    type: fc.constant('http-body' as const),
+    id: callId,
+    body: bytes,
+    last: fc.boolean(),
+    event: cause,
+  }),
 );
 
 const status: fc.Arbitrary<MemberStatus> = fc.record({
   id: node,
-  role: fc.constantFrom('follower' as const, 'pre-candidate' as const, 'candidate' as const, 'leader' as const),
+  role: fc.constantFrom(
+    'follower' as const,
+    'pre-candidate' as const,
+    'candidate' as const,
+    'leader' as const,
+  ),
   learner: fc.boolean(),
   term: counter,
   vote: node,
@@ -76,7 +143,12 @@ const status: fc.Arbitrary<MemberStatus> = fc.record({
   voters: fc.array(node, { maxLength: 7 }),
 });
 
-const message: fc.Arbitrary<OutMessage> = fc.record({ to: node, message: bytes, kind: text, event: cause });
+const message: fc.Arbitrary<OutMessage> = fc.record({
+  to: node,
+  message: bytes,
+  kind: text,
+  event: cause,
+});
 const save: fc.Arbitrary<SaveRequest> = fc.record({
   op: counter,
   target: fc.constantFrom('wal' as const, 'backend' as const, 'snapshot' as const),
@@ -94,7 +166,13 @@ const output: fc.Arbitrary<StepOutput> = fc
     status,
     halt: fc.option(
       fc.record({
-        type: fc.constantFrom('assertion' as const, 'disk' as const, 'removed' as const, 'start' as const, 'crash-point' as const),
+        type: fc.constantFrom(
+          'assertion' as const,
+          'disk' as const,
+          'removed' as const,
+          'start' as const,
+          'crash-point' as const,
+        ),
         message: text,
         event: cause,
       }),
@@ -106,13 +184,16 @@ const output: fc.Arbitrary<StepOutput> = fc
 describe('step codec', () => {
   it('gives back every input', () => {
     fc.assert(
-      fc.property(fc.record({ now: time, items: fc.array(item, { maxLength: 12 }) }), (input: StepInput) => {
-        const w = new Writer();
-        writeStepInput(w, input);
-        const r = new Reader(w.finish());
-        expect(readStepInput(r)).toEqual(input);
-        expect(r.done).toBe(true);
-      }),
+      fc.property(
+        fc.record({ now: time, items: fc.array(item, { maxLength: 12 }) }),
+        (input: StepInput) => {
+          const w = new Writer();
+          writeStepInput(w, input);
+          const r = new Reader(w.finish());
+          expect(readStepInput(r)).toEqual(input);
+          expect(r.done).toBe(true);
+        },
+      ),
     );
   });
 

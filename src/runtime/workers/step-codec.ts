@@ -67,7 +67,11 @@ const readNode = (r: Reader): NodeId => nodeId(r.u64());
 const writeCall = (w: Writer, id: CallId): Writer => w.varint(id.client).varint(id.call);
 const readCall = (r: Reader): CallId => ({ client: r.varint(), call: r.varint() });
 
-function writeHeaders(w: Writer, texts: TextWriter, headers: readonly (readonly [string, string])[]): void {
+function writeHeaders(
+  w: Writer,
+  texts: TextWriter,
+  headers: readonly (readonly [string, string])[],
+): void {
   w.varint(headers.length);
   for (const [name, value] of headers) {
     texts.write(name);
@@ -101,7 +105,8 @@ function writeItem(w: Writer, texts: TextWriter, item: InboxItem): void {
       return;
     case 'peer':
       w.bytes(item.message).bool(item.decision !== undefined);
-      if (item.decision !== undefined) w.u8(DECISIONS.indexOf(item.decision.does)).varint((item.decision.index ?? -1) + 1);
+      if (item.decision !== undefined)
+        w.u8(DECISIONS.indexOf(item.decision.does)).varint((item.decision.index ?? -1) + 1);
       return;
     case 'unreachable':
       w.u64(item.peer);
@@ -158,7 +163,14 @@ function writeItem(w: Writer, texts: TextWriter, item: InboxItem): void {
 }
 
 function readOpening(r: Reader, texts: TextReader, cause: EventId): InboxItem {
-  const call = { type: 'call', id: readCall(r), method: texts.read(), body: r.bytes(), token: texts.read(), cause } as const;
+  const call = {
+    type: 'call',
+    id: readCall(r),
+    method: texts.read(),
+    body: r.bytes(),
+    token: texts.read(),
+    cause,
+  } as const;
   return r.bool() ? { ...call, requireLeader: true } : call;
 }
 
@@ -177,7 +189,9 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
     case ITEM.wake:
       return { type: 'wake', cause };
     case ITEM['election-timeout']:
-      return r.bool() ? { type: 'election-timeout', stepDown: true, cause } : { type: 'election-timeout', cause };
+      return r.bool()
+        ? { type: 'election-timeout', stepDown: true, cause }
+        : { type: 'election-timeout', cause };
     case ITEM['fail-assertion']:
       return { type: 'fail-assertion', reason: r.text() || undefined, cause };
     case ITEM.peer:
@@ -249,7 +263,11 @@ export function readStepInput(r: Reader): StepInput {
   const texts = new TextReader(r);
   const now = simTime(r.varint());
   const wallOffset = r.f64();
-  return { now, ...(wallOffset === 0 ? {} : { wallOffset }), items: readList(r, () => readItem(r, texts)) };
+  return {
+    now,
+    ...(wallOffset === 0 ? {} : { wallOffset }),
+    items: readList(r, () => readItem(r, texts)),
+  };
 }
 
 function writeReply(w: Writer, texts: TextWriter, reply: Reply): void {
@@ -295,7 +313,12 @@ function readReply(r: Reader, texts: TextReader): Reply {
 function writeStatus(w: Writer, s: MemberStatus): void {
   w.u64(s.id).u8(ROLES.indexOf(s.role)).bool(s.learner).varint(s.term).u64(s.vote).u64(s.lead);
   w.varint(s.commit).varint(s.applied).varint(s.firstIndex).varint(s.lastIndex).varint(s.lastTerm);
-  w.varint(s.revision).f64(s.compactRevision).varint(s.electionElapsed).varint(s.electionTimeout).varint(s.nextTickAt).varint(s.saving);
+  w.varint(s.revision)
+    .f64(s.compactRevision)
+    .varint(s.electionElapsed)
+    .varint(s.electionTimeout)
+    .varint(s.nextTickAt)
+    .varint(s.saving);
   w.varint(s.voters.length);
   for (const voter of s.voters) w.u64(voter);
 }
@@ -343,7 +366,9 @@ function writeHalt(w: Writer, halt: Halt | undefined): void {
 
 function readHalt(r: Reader): Halt | undefined {
   const tag = r.u8();
-  return tag === 0 ? undefined : { type: pick(HALTS, tag - 1, 'halt'), message: r.text(), event: readEvent(r) };
+  return tag === 0
+    ? undefined
+    : { type: pick(HALTS, tag - 1, 'halt'), message: r.text(), event: readEvent(r) };
 }
 
 /** Appends a step's output. */
@@ -355,7 +380,8 @@ export function writeStepOutput(w: Writer, out: StepOutput): void {
   w.varint(out.replies.length);
   for (const reply of out.replies) writeReply(w, texts, reply);
   w.varint(out.saves.length);
-  for (const save of out.saves) w.varint(save.op).u8(TARGETS.indexOf(save.target)).varint(save.bytes).varint(save.event);
+  for (const save of out.saves)
+    w.varint(save.op).u8(TARGETS.indexOf(save.target)).varint(save.bytes).varint(save.event);
   w.bytes(out.trace).varint(out.nextEvent);
   writeStatus(w, out.status);
   w.bool(out.cluster !== undefined);

@@ -7,7 +7,11 @@ import { launchProcess, settleProcesses, stepProcess } from '#sim/clients/proces
 import type { SimState } from '#sim/state/sim-state.ts';
 
 /** The time of a `spawn` has come. */
-export function startChild(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'spawn' }>): void {
+export function startChild(
+  core: SimState,
+  client: ClientActor,
+  item: Extract<SimEvent, { readonly type: 'spawn' }>,
+): void {
   const parent = client.processes.get(item.process);
   const child = parent?.children.get(item.child);
   if (parent === undefined || child?.waiting === undefined) return; // killed before it began
@@ -15,7 +19,13 @@ export function startChild(core: SimState, client: ClientActor, item: Extract<Si
   child.waiting = undefined;
   const { argv, env, output, input } = spawn;
   const above = { process: parent.name, child: item.child, output };
-  launchProcess(core, client, { process: child.name, argv, env, stdin: input, columns: 0 }, above, item.cause);
+  launchProcess(
+    core,
+    client,
+    { process: child.name, argv, env, stdin: input, columns: 0 },
+    above,
+    item.cause,
+  );
   settleProcesses(core, client);
   for (const event of events) stepProcess(core, client, child.name, event, item.cause);
 }
@@ -24,7 +34,13 @@ export function startChild(core: SimState, client: ClientActor, item: Extract<Si
  * A signal from the terminal reaches the process and all that it started and whose output is its own. Children hear it
  * first.
  */
-export function signalGroup(core: SimState, client: ClientActor, name: string, signal: 'INT' | 'TERM', cause: EventId): void {
+export function signalGroup(
+  core: SimState,
+  client: ClientActor,
+  name: string,
+  signal: 'INT' | 'TERM',
+  cause: EventId,
+): void {
   const process = client.processes.get(name);
   if (process === undefined) return;
   if (signal === 'INT')

@@ -25,28 +25,53 @@ const generation = (name: string): number => name.split('.').length;
 function wordsOf(core: SimState, parent: Process, argv: readonly string[]): readonly string[] {
   const [program = '', ...args] = argv;
   if (!program.includes('/')) return argv;
-  const found = core.files.do({ type: 'list', path: resolvePath(program, parent.env['PWD'] ?? HOME) });
-  return found.type === 'names' && !found.folder ? ['bash', ...argv] : [program.replace(/^(?:\/usr(?:\/local)?)?\/bin\//, ''), ...args];
+  const found = core.files.do({
+    type: 'list',
+    path: resolvePath(program, parent.env['PWD'] ?? HOME),
+  });
+  return found.type === 'names' && !found.folder
+    ? ['bash', ...argv]
+    : [program.replace(/^(?:\/usr(?:\/local)?)?\/bin\//, ''), ...args];
 }
 
 /** Carries out a program's `spawn`. */
-export function spawnChild(core: SimState, client: ClientActor, parent: Process, asked: Effect<'spawn'>, cause: EventId): void {
+export function spawnChild(
+  core: SimState,
+  client: ClientActor,
+  parent: Process,
+  asked: Effect<'spawn'>,
+  cause: EventId,
+): void {
   const spawn = { ...asked, argv: wordsOf(core, parent, asked.argv) };
   const refusal = refuse(core, parent, spawn);
   if (refusal !== undefined) {
-    const event = { type: 'child', child: spawn.child, event: { type: 'failed', message: refusal } } as const;
+    const event = {
+      type: 'child',
+      child: spawn.child,
+      event: { type: 'failed', message: refusal },
+    } as const;
     client.between.push({ process: parent.name, event, cause });
     return;
   }
-  parent.children.set(spawn.child, { name: `${parent.name}.${++parent.spawned}`, waiting: { spawn, events: [] } });
+  parent.children.set(spawn.child, {
+    name: `${parent.name}.${++parent.spawned}`,
+    waiting: { spawn, events: [] },
+  });
   const at = toGrid(core.now + SPAWN_MICROS);
-  core.agenda.add(at, { type: 'spawn', client: client.actor, process: parent.name, child: spawn.child, cause });
+  core.agenda.add(at, {
+    type: 'spawn',
+    client: client.actor,
+    process: parent.name,
+    child: spawn.child,
+    cause,
+  });
 }
 
 function refuse(core: SimState, parent: Process, { argv }: Effect<'spawn'>): string | undefined {
   const [program = ''] = argv;
   if (!Object.hasOwn(core.programs, program)) return 'executable file not found in $PATH';
-  const tooMany = parent.children.size >= CHILDREN_MAX || generation(parent.name) >= GENERATIONS_MAX;
+  const tooMany =
+    parent.children.size >= CHILDREN_MAX || generation(parent.name) >= GENERATIONS_MAX;
   return tooMany ? 'resource temporarily unavailable' : undefined;
 }
 
@@ -65,7 +90,11 @@ export function reachChild(
   if (effect.type === 'child-signal' && effect.signal === 'KILL') {
     if (child.waiting === undefined) return child.name;
     parent.children.delete(effect.child);
-    const ended = { type: 'child', child: effect.child, event: { type: 'exit', code: KILLED } } as const;
+    const ended = {
+      type: 'child',
+      child: effect.child,
+      event: { type: 'exit', code: KILLED },
+    } as const;
     client.between.push({ process: parent.name, event: ended, cause });
     return undefined;
   }
@@ -76,7 +105,8 @@ export function reachChild(
           ...(effect.data.length > 0 ? [{ type: 'stdin', data: effect.data } as const] : []),
           ...(effect.end ? [{ type: 'stdin-end' } as const] : []),
         ];
-  if (child.waiting === undefined) for (const event of events) client.between.push({ process: child.name, event, cause });
+  if (child.waiting === undefined)
+    for (const event of events) client.between.push({ process: child.name, event, cause });
   else child.waiting = { ...child.waiting, events: [...child.waiting.events, ...events] };
   return undefined;
 }

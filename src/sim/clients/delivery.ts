@@ -59,7 +59,8 @@ export function deliver(core: SimState, item: SimEvent): void {
 
 /** What a full backlog keeps nevertheless: what is known to come at most a few times, and would be missed for good. */
 const isNeverDropped = (item: SimEvent): boolean =>
-  item.type === 'saved' || (item.type === 'call' && (item.item.type === 'call-read' || item.item.type === 'call-cancel'));
+  item.type === 'saved' ||
+  (item.type === 'call' && (item.item.type === 'call-read' || item.item.type === 'call-cancel'));
 
 function deliverToMember(core: SimState, slot: SimMember, item: SimEvent): void {
   switch (slot.life) {
@@ -68,7 +69,8 @@ function deliverToMember(core: SimState, slot: SimMember, item: SimEvent): void 
       return;
     case 'frozen':
       if (slot.backlog.length < FROZEN_INBOX_MAX || isNeverDropped(item)) slot.backlog.push(item);
-      else if (item.type === 'peer' || item.type === 'call') reportLoss(core, item.flight, 'dropped');
+      else if (item.type === 'peer' || item.type === 'call')
+        reportLoss(core, item.flight, 'dropped');
       return;
     case 'dead':
     case 'crashed':
@@ -101,7 +103,11 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
         to: flight.to,
         sent: flight.sent,
       });
-      slot.inbox.push(decision === undefined ? { type: 'peer', message, cause } : { type: 'peer', message, cause, decision });
+      slot.inbox.push(
+        decision === undefined
+          ? { type: 'peer', message, cause }
+          : { type: 'peer', message, cause, decision },
+      );
       if (flight.kind === 'MsgSnap') confirmSnapshot(core, flight, cause);
       probePeers(core, slot, cause);
       return;
@@ -118,7 +124,10 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
       return;
     case 'saved': {
       if (item.incarnation !== slot.incarnation) return; // the process that waited for it is gone
-      const cause = core.events.emit('disk-completed', nowOf(core), item.cause, { member: slot.actor, op: item.op });
+      const cause = core.events.emit('disk-completed', nowOf(core), item.cause, {
+        member: slot.actor,
+        op: item.op,
+      });
       slot.inbox.push({ type: 'saved', op: item.op, cause });
       return;
     }
@@ -144,14 +153,24 @@ function speaksGrpc({ config }: SimMember, endpoint: string): boolean {
   return kind === 'peer' ? peerPortHasGrpc : kind !== 'metrics';
 }
 
-function acceptCall(core: SimState, slot: SimMember, item: CallItem, flight: InFlightMessage): void {
+function acceptCall(
+  core: SimState,
+  slot: SimMember,
+  item: CallItem,
+  flight: InFlightMessage,
+): void {
   const { client, call: number } = item.id;
   const call = core.clients.get(client)?.calls.get(number);
   if (item.type === 'call' || item.type === 'http') {
     if (call === undefined) return; // cancelled before it arrived
     if (item.type === 'call' && !speaksGrpc(slot, call.endpoint)) {
       const { from, to, sent } = flight;
-      const lost = core.events.emit('message-lost', nowOf(core), sent, { from, to, sent, reason: 'dropped' });
+      const lost = core.events.emit('message-lost', nowOf(core), sent, {
+        from,
+        to,
+        sent,
+        reason: 'dropped',
+      });
       sendBreak(core, to, client, number, 'refused', lost, NO_GRPC);
       return;
     }
@@ -175,15 +194,28 @@ function acceptCall(core: SimState, slot: SimMember, item: CallItem, flight: InF
 function greetCall(
   core: SimState,
   slot: SimMember,
-  { item, flight, call }: { readonly item: CallItem; readonly flight: InFlightMessage; readonly call: Call },
+  {
+    item,
+    flight,
+    call,
+  }: { readonly item: CallItem; readonly flight: InFlightMessage; readonly call: Call },
 ): void {
   const { client } = item.id;
   const { endpoint, connection } = call;
-  const greeting = greet(core, slot, { clock: clientOf(core, client).clock, endpoint, connection, call: call.call });
+  const greeting = greet(core, slot, {
+    clock: clientOf(core, client).clock,
+    endpoint,
+    connection,
+    call: call.call,
+  });
   const ends = { from: flight.from, to: flight.to, sent: flight.sent };
   if (greeting.type === 'refused') {
-    const cause = core.events.emit('message-lost', nowOf(core), flight.sent, { ...ends, reason: 'tls' });
-    if (greeting.complaint !== undefined) slot.inbox.push({ type: 'complaint', ...greeting.complaint, cause });
+    const cause = core.events.emit('message-lost', nowOf(core), flight.sent, {
+      ...ends,
+      reason: 'tls',
+    });
+    if (greeting.complaint !== undefined)
+      slot.inbox.push({ type: 'complaint', ...greeting.complaint, cause });
     sendBreak(core, flight.to, client, call.call, 'refused', cause, greeting.why);
     return;
   }
@@ -197,8 +229,11 @@ function greetCall(
 /** A request in whose name a certificate speaks, unless it has a token. */
 function named(item: CallItem, client: string): CallItem {
   if (client === '') return item;
-  if (item.type === 'http') return { ...item, headers: [...item.headers, [CERTIFICATE_MARK, client]] };
-  return item.type === 'call' && item.token === '' ? { ...item, token: certificateToken(client) } : item;
+  if (item.type === 'http')
+    return { ...item, headers: [...item.headers, [CERTIFICATE_MARK, client]] };
+  return item.type === 'call' && item.token === ''
+    ? { ...item, token: certificateToken(client) }
+    : item;
 }
 
 const withCause = (item: CallItem, cause: EventId): InboxItem => extended(item, { cause });
@@ -222,12 +257,21 @@ function deliverToClient(core: SimState, item: SimEvent): void {
 }
 
 function clientFor(core: SimState, item: SimEvent): ClientActor | undefined {
-  if (item.type === 'timer' || item.type === 'spawn' || item.type === 'call-failed' || item.type === 'call-retry')
+  if (
+    item.type === 'timer' ||
+    item.type === 'spawn' ||
+    item.type === 'call-failed' ||
+    item.type === 'call-retry'
+  )
     return clientOf(core, item.client);
   return item.type === 'reply' ? core.clients.get(item.flight.to) : undefined;
 }
 
-function failCall(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'call-failed' }>): void {
+function failCall(
+  core: SimState,
+  client: ClientActor,
+  item: Extract<SimEvent, { readonly type: 'call-failed' }>,
+): void {
   const call = client.calls.get(item.call);
   if (call === undefined) return;
   const cause = core.events.emit('call-failed', nowOf(core), item.cause, {
@@ -236,17 +280,32 @@ function failCall(core: SimState, client: ClientActor, item: Extract<SimEvent, {
     call: call.call,
     reason: item.reason,
   });
-  if ((item.reason === 'broken' || call.repeats > 0) && repeatLater(core, client, call, cause)) return;
+  if ((item.reason === 'broken' || call.repeats > 0) && repeatLater(core, client, call, cause))
+    return;
   closeCall(client, call);
   core.listener.call?.(client, call.call, { type: item.reason }, nowOf(core));
   if (item.reason === 'broken') raiseDoubt(client, call);
-  stepProcess(core, client, call.process, { type: 'call', call: call.programCall, event: failureOf(item) }, cause);
+  stepProcess(
+    core,
+    client,
+    call.process,
+    { type: 'call', call: call.programCall, event: failureOf(item) },
+    cause,
+  );
 }
 
-const failureOf = ({ reason, why }: Extract<SimEvent, { readonly type: 'call-failed' }>): CallEvent =>
+const failureOf = ({
+  reason,
+  why,
+}: Extract<SimEvent, { readonly type: 'call-failed' }>): CallEvent =>
   reason === 'refused' && why !== undefined ? { type: reason, why } : { type: reason };
 
-function acceptReply(core: SimState, client: ClientActor, reply: Reply, flight: InFlightMessage): void {
+function acceptReply(
+  core: SimState,
+  client: ClientActor,
+  reply: Reply,
+  flight: InFlightMessage,
+): void {
   const call = client.calls.get(reply.id.call);
   if (call === undefined) return; // the client gave it up
   const cause = core.events.emit('call-delivered', nowOf(core), flight.sent, {
@@ -262,7 +321,12 @@ function acceptReply(core: SimState, client: ClientActor, reply: Reply, flight: 
     if (isUnknown && repeatLater(core, client, call, cause)) return;
     closeCall(client, call);
     if (isUnknown) raiseDoubt(client, call);
-    client.events.emit('call-ended', nowOf(core), cause, { process: call.process, call: call.call, code: end.code, message: end.message });
+    client.events.emit('call-ended', nowOf(core), cause, {
+      process: call.process,
+      call: call.call,
+      code: end.code,
+      message: end.message,
+    });
   }
   const event = callEventOf(reply);
   if (!last) takeBytes(core, client, call, reply, cause);
@@ -271,14 +335,26 @@ function acceptReply(core: SimState, client: ClientActor, reply: Reply, flight: 
 }
 
 /** A client that reads a stream tells the member how far it is, so that more can come. */
-function takeBytes(core: SimState, client: ClientActor, call: Call, reply: Reply, cause: EventId): void {
+function takeBytes(
+  core: SimState,
+  client: ClientActor,
+  call: Call,
+  reply: Reply,
+  cause: EventId,
+): void {
   if (call.paced === true) return;
   if (reply.type !== 'http-body' && (reply.type !== 'message' || !isStream(call))) return;
   call.taken += reply.body.length;
   if (call.taken < TAKEN_BYTES) return;
   const bytes = call.taken;
   call.taken = 0;
-  sendCallItem(core, client.actor, call.member, { type: 'call-read', id: { client: client.actor, call: call.call }, bytes }, cause);
+  sendCallItem(
+    core,
+    client.actor,
+    call.member,
+    { type: 'call-read', id: { client: client.actor, call: call.call }, bytes },
+    cause,
+  );
 }
 
 const isStream = (call: Call): boolean => (methodByPath(call.method)?.kind ?? 'unary') !== 'unary';

@@ -10,7 +10,14 @@ import { newestRelease } from '#sim/state/releases.ts';
 import { reachChild, spawnChild } from '#sim/clients/child-requests.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
-import { callFrom, processFrom, type Call, type ClientActor, type Parent, type Process } from '#sim/state/client.ts';
+import {
+  callFrom,
+  processFrom,
+  type Call,
+  type ClientActor,
+  type Parent,
+  type Process,
+} from '#sim/state/client.ts';
 import { doFile } from '#sim/files/process-files.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { memberTime } from '#sim/state/sim-member.ts';
@@ -25,7 +32,11 @@ const REFUSE_MICROS = millis(1);
 const KILLED = 137;
 
 /** Starts a program; its name was checked when the command came in. */
-export function startProcess(core: SimState, command: Extract<SimCommand, { readonly type: 'start' }>, cause: EventId): void {
+export function startProcess(
+  core: SimState,
+  command: Extract<SimCommand, { readonly type: 'start' }>,
+  cause: EventId,
+): void {
   const client = clientNamed(core, command.client);
   const stdin = command.stdin === undefined ? undefined : bytesOfText(command.stdin);
   launchProcess(core, client, { ...command, stdin }, undefined, cause);
@@ -33,14 +44,29 @@ export function startProcess(core: SimState, command: Extract<SimCommand, { read
 }
 
 /** What a process begins with. Without `stdin` its standard input stays open. */
-type Beginning = Omit<Extract<SimCommand, { readonly type: 'start' }>, 'type' | 'client' | 'stdin'> & {
+type Beginning = Omit<
+  Extract<SimCommand, { readonly type: 'start' }>,
+  'type' | 'client' | 'stdin'
+> & {
   readonly stdin: Bytes | undefined;
 };
 
 /** Begins a process. What it does to others of this client waits for {@link settleProcesses}. */
-export function launchProcess(core: SimState, client: ClientActor, command: Beginning, parent: Parent | undefined, cause: EventId): void {
-  const program = assertDefined(core.programs[command.argv[0] ?? ''], () => `program ${command.argv[0] ?? ''}`);
-  const event = client.events.emit('process-started', nowOf(core), cause, { process: command.process, argv: encodePlain(command.argv) });
+export function launchProcess(
+  core: SimState,
+  client: ClientActor,
+  command: Beginning,
+  parent: Parent | undefined,
+  cause: EventId,
+): void {
+  const program = assertDefined(
+    core.programs[command.argv[0] ?? ''],
+    () => `program ${command.argv[0] ?? ''}`,
+  );
+  const event = client.events.emit('process-started', nowOf(core), cause, {
+    process: command.process,
+    argv: encodePlain(command.argv),
+  });
   const { argv, env, columns } = command;
   const process = processFrom({
     name: command.process,
@@ -73,12 +99,19 @@ export function launchProcess(core: SimState, client: ClientActor, command: Begi
     event,
   );
   if (command.stdin === undefined) return;
-  if (command.stdin.length > 0) stepNow(core, client, process.name, { type: 'stdin', data: command.stdin }, event);
+  if (command.stdin.length > 0)
+    stepNow(core, client, process.name, { type: 'stdin', data: command.stdin }, event);
   stepNow(core, client, process.name, { type: 'stdin-end' }, event);
 }
 
 /** Gives a process an event; nothing happens if it has ended. */
-export function stepProcess(core: SimState, client: ClientActor, name: string, event: ProgramEvent, cause: EventId): void {
+export function stepProcess(
+  core: SimState,
+  client: ClientActor,
+  name: string,
+  event: ProgramEvent,
+  cause: EventId,
+): void {
   stepNow(core, client, name, event, cause);
   settleProcesses(core, client);
 }
@@ -92,11 +125,26 @@ export function settleProcesses(core: SimState, client: ClientActor): void {
     stepNow(core, client, next.process, next.event, next.cause);
 }
 
-function stepNow(core: SimState, client: ClientActor, name: string, event: ProgramEvent, cause: EventId): void {
+function stepNow(
+  core: SimState,
+  client: ClientActor,
+  name: string,
+  event: ProgramEvent,
+  cause: EventId,
+): void {
   const process = client.processes.get(name);
   if (process === undefined) return;
-  const program = assertDefined(core.programs[process.argv[0] ?? ''], () => `program ${process.argv[0] ?? ''}`);
-  take(core, client, process, program.step(process.state, event, memberTime(client, core.now)), cause);
+  const program = assertDefined(
+    core.programs[process.argv[0] ?? ''],
+    () => `program ${process.argv[0] ?? ''}`,
+  );
+  take(
+    core,
+    client,
+    process,
+    program.step(process.state, event, memberTime(client, core.now)),
+    cause,
+  );
 }
 
 /** Ends all processes of a client without asking them. */
@@ -107,7 +155,13 @@ export function killClient(core: SimState, client: ClientActor, cause: EventId):
   client.between.length = 0;
 }
 
-function take(core: SimState, client: ClientActor, process: Process, step: ProgramStep, cause: EventId): void {
+function take(
+  core: SimState,
+  client: ClientActor,
+  process: Process,
+  step: ProgramStep,
+  cause: EventId,
+): void {
   process.state = step.state;
   for (const effect of step.effects) {
     if (!client.processes.has(process.name)) return;
@@ -115,7 +169,13 @@ function take(core: SimState, client: ClientActor, process: Process, step: Progr
   }
 }
 
-function perform(core: SimState, client: ClientActor, process: Process, effect: ProgramEffect, cause: EventId): void {
+function perform(
+  core: SimState,
+  client: ClientActor,
+  process: Process,
+  effect: ProgramEffect,
+  cause: EventId,
+): void {
   const at = nowOf(core);
   switch (effect.type) {
     case 'stdout':
@@ -125,7 +185,11 @@ function perform(core: SimState, client: ClientActor, process: Process, effect: 
         tellParent(core, client, parent, effect, cause);
         return;
       }
-      client.events.emit('process-output', at, cause, { process: process.name, stderr: effect.type === 'stderr', data: effect.data });
+      client.events.emit('process-output', at, cause, {
+        process: process.name,
+        stderr: effect.type === 'stderr',
+        data: effect.data,
+      });
       core.listener.output?.(process.name, effect.type === 'stderr', effect.data);
       return;
     }
@@ -145,7 +209,14 @@ function perform(core: SimState, client: ClientActor, process: Process, effect: 
       const generation = process.nextGeneration++;
       process.timers.set(effect.timer, generation);
       const due = toGrid(core.now + Math.max(1, effect.afterMicros / client.clock.rate));
-      core.agenda.add(due, { type: 'timer', client: client.actor, process: process.name, timer: effect.timer, generation, cause });
+      core.agenda.add(due, {
+        type: 'timer',
+        client: client.actor,
+        process: process.name,
+        timer: effect.timer,
+        generation,
+        cause,
+      });
       return;
     }
     case 'cancel-timer':
@@ -173,7 +244,13 @@ function perform(core: SimState, client: ClientActor, process: Process, effect: 
 
 type OpenEffect = Extract<ProgramEffect, { readonly type: 'open' | 'open-http' }>;
 
-function openCall(core: SimState, client: ClientActor, process: Process, effect: OpenEffect, cause: EventId): void {
+function openCall(
+  core: SimState,
+  client: ClientActor,
+  process: Process,
+  effect: OpenEffect,
+  cause: EventId,
+): void {
   const number = client.nextCall++;
   const id = { client: client.actor, call: number };
   const event = client.events.emit('call-opened', nowOf(core), cause, {
@@ -196,7 +273,10 @@ function openCall(core: SimState, client: ClientActor, process: Process, effect:
     taken: 0,
     paced: effect.paced,
     connection: effect.connection,
-    again: effect.type === 'open' && mayRepeat(client, effect.method) ? openingOf(id, effect) : undefined,
+    again:
+      effect.type === 'open' && mayRepeat(client, effect.method)
+        ? openingOf(id, effect)
+        : undefined,
     repeats: 0,
   });
   client.calls.set(number, call);
@@ -226,20 +306,38 @@ function openCall(core: SimState, client: ClientActor, process: Process, effect:
     return;
   }
   const { body } = effect;
-  if (effect.type === 'open') sendCallItem(core, client.actor, member, openingOf(id, effect), event);
+  if (effect.type === 'open')
+    sendCallItem(core, client.actor, member, openingOf(id, effect), event);
   else
     sendCallItem(
       core,
       client.actor,
       member,
-      { type: 'http', id, method: effect.method, target: effect.target, headers: effect.headers, body },
+      {
+        type: 'http',
+        id,
+        method: effect.method,
+        target: effect.target,
+        headers: effect.headers,
+        body,
+      },
       event,
     );
 }
 
 /** The first piece of a call. */
-function openingOf(id: CallId, { method, body, token, requireLeader }: Extract<OpenEffect, { readonly type: 'open' }>): CallItem {
-  return { type: 'call', id, method, body, token, ...(requireLeader === true ? { requireLeader: true } : {}) };
+function openingOf(
+  id: CallId,
+  { method, body, token, requireLeader }: Extract<OpenEffect, { readonly type: 'open' }>,
+): CallItem {
+  return {
+    type: 'call',
+    id,
+    method,
+    body,
+    token,
+    ...(requireLeader === true ? { requireLeader: true } : {}),
+  };
 }
 
 /** A program has taken answers of a paced call: its member may send as much again. */
@@ -254,12 +352,24 @@ function takeAnswers(
   const call = number === undefined ? undefined : client.calls.get(number);
   if (call === undefined || call.member === 0) return;
   const id = { client: client.actor, call: call.call };
-  sendCallItem(core, client.actor, call.member, { type: 'call-read', id, bytes: effect.bytes }, cause);
+  sendCallItem(
+    core,
+    client.actor,
+    call.member,
+    { type: 'call-read', id, bytes: effect.bytes },
+    cause,
+  );
 }
 
 type CallEffect = Extract<ProgramEffect, { readonly type: 'send' | 'half-close' | 'cancel' }>;
 
-function onCall(core: SimState, client: ClientActor, process: Process, effect: CallEffect, cause: EventId): void {
+function onCall(
+  core: SimState,
+  client: ClientActor,
+  process: Process,
+  effect: CallEffect,
+  cause: EventId,
+): void {
   const number = process.calls.get(effect.call);
   const call = number === undefined ? undefined : client.calls.get(number);
   if (call === undefined) return; // it ended before the program heard of it
@@ -270,8 +380,13 @@ function onCall(core: SimState, client: ClientActor, process: Process, effect: C
     return;
   }
   const body = effect.type === 'send' ? effect.body : EMPTY_BYTES;
-  if (effect.type === 'send') core.listener.call?.(client, call.call, { type: 'send', body }, nowOf(core));
-  const sent = client.events.emit('call-sent', nowOf(core), cause, { process: process.name, call: call.call, bytes: body.length });
+  if (effect.type === 'send')
+    core.listener.call?.(client, call.call, { type: 'send', body }, nowOf(core));
+  const sent = client.events.emit('call-sent', nowOf(core), cause, {
+    process: process.name,
+    call: call.call,
+    bytes: body.length,
+  });
   if (call.member === 0) return;
   const id = { client: client.actor, call: call.call };
   sendCallItem(
@@ -285,10 +400,19 @@ function onCall(core: SimState, client: ClientActor, process: Process, effect: C
 
 function cancelCall(core: SimState, client: ClientActor, call: Call, cause: EventId): void {
   core.listener.call?.(client, call.call, { type: 'cancel' }, nowOf(core));
-  const sent = client.events.emit('call-cancelled', nowOf(core), cause, { process: call.process, call: call.call });
+  const sent = client.events.emit('call-cancelled', nowOf(core), cause, {
+    process: call.process,
+    call: call.call,
+  });
   client.calls.delete(call.call);
   if (call.member !== 0)
-    sendCallItem(core, client.actor, call.member, { type: 'call-cancel', id: { client: client.actor, call: call.call } }, sent);
+    sendCallItem(
+      core,
+      client.actor,
+      call.member,
+      { type: 'call-cancel', id: { client: client.actor, call: call.call } },
+      sent,
+    );
 }
 
 /** A child's output: the parent's own, or an event for it. */
@@ -303,17 +427,32 @@ function tellParent(
   if (above === undefined) return;
   if (parent.output === 'inherit') return perform(core, client, above, effect, cause);
   const event = { type: 'output', stderr: effect.type === 'stderr', data: effect.data } as const;
-  client.between.push({ process: above.name, event: { type: 'child', child: parent.child, event }, cause });
+  client.between.push({
+    process: above.name,
+    event: { type: 'child', child: parent.child, event },
+    cause,
+  });
 }
 
 /** Ends a process without asking it. */
-export function killProcess(core: SimState, client: ClientActor, name: string, cause: EventId): void {
+export function killProcess(
+  core: SimState,
+  client: ClientActor,
+  name: string,
+  cause: EventId,
+): void {
   const process = client.processes.get(name);
   if (process !== undefined) endProcess(core, client, process, KILLED, cause);
   settleProcesses(core, client);
 }
 
-function endProcess(core: SimState, client: ClientActor, process: Process, code: number, cause: EventId): void {
+function endProcess(
+  core: SimState,
+  client: ClientActor,
+  process: Process,
+  code: number,
+  cause: EventId,
+): void {
   for (const number of process.calls.values()) {
     const call = client.calls.get(number);
     if (call !== undefined) process.doubt = true;
@@ -324,7 +463,8 @@ function endProcess(core: SimState, client: ClientActor, process: Process, code:
     const running = client.processes.get(child.name);
     if (running !== undefined) endProcess(core, client, running, KILLED, cause);
   }
-  const above = process.parent === undefined ? undefined : client.processes.get(process.parent.process);
+  const above =
+    process.parent === undefined ? undefined : client.processes.get(process.parent.process);
   if (above !== undefined && process.parent !== undefined) {
     above.children.delete(process.parent.child);
     above.doubt ||= process.doubt;

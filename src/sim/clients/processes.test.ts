@@ -3,7 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
+import {
+  decodeCheckpoint,
+  encodeCheckpoint,
+  restoreCheckpoint,
+  takeCheckpoint,
+} from '#sim/simulator/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -24,7 +29,8 @@ function run() {
     spec: newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }),
     programs: PROGRAMS,
     listener: {
-      output: (process: string, _stderr: boolean, data: Uint8Array) => said.push(`${process}: ${fromUtf8(data).trim()}`),
+      output: (process: string, _stderr: boolean, data: Uint8Array) =>
+        said.push(`${process}: ${fromUtf8(data).trim()}`),
       exited: (process: string, code: number) => said.push(`${process} exits ${code}`),
       refused: (_at: number, message: string) => refused.push(message),
     },
@@ -42,13 +48,25 @@ function run() {
     refused,
     submit,
     start: (process: string, ...argv: string[]) => {
-      submit({ type: 'start', process, client: 'you', argv, env: {}, stdin: undefined, columns: 0 });
+      submit({
+        type: 'start',
+        process,
+        client: 'you',
+        argv,
+        env: {},
+        stdin: undefined,
+        columns: 0,
+      });
     },
     until: (millis: number) => advanceTo(sim, host, simTime(millis * 1000)),
   };
 }
 
-const file = (action: 'write' | 'append' | 'remove' | 'mkdir' | 'rename', path: string, text = ''): SimCommand => ({
+const file = (
+  action: 'write' | 'append' | 'remove' | 'mkdir' | 'rename',
+  path: string,
+  text = '',
+): SimCommand => ({
   type: 'file',
   action,
   path,
@@ -90,7 +108,13 @@ describe('children of programs', () => {
     first.start('p', 'parent', 'inherit', 'ask', A);
     first.until(50);
     first.submit({ type: 'signal', process: 'p', signal: 'INT' });
-    expect(first.said).toEqual(['p: in from the parent', 'p: interrupted', 'p.1 exits 130', 'p: child ended with 130', 'p exits 130']);
+    expect(first.said).toEqual([
+      'p: in from the parent',
+      'p: interrupted',
+      'p.1 exits 130',
+      'p: child ended with 130',
+      'p exits 130',
+    ]);
     const second = run();
     second.submit({ type: 'freeze', nodes: ['etcd-1'] });
     second.start('p', 'parent', 'inherit', 'ask', A);
@@ -117,7 +141,9 @@ describe('files in a run', () => {
     start('q', 'filer', 'write', './b', 'bee');
     until(20);
     expect(said).toContain('p: one two');
-    expect(sim.core.files.do({ type: 'read', path: '/home/you/b' })).toMatchObject({ type: 'data' });
+    expect(sim.core.files.do({ type: 'read', path: '/home/you/b' })).toMatchObject({
+      type: 'data',
+    });
   });
 
   it('a missing file and a member’s data directory are refused to programs in the words of the system', () => {
@@ -135,7 +161,10 @@ describe('files in a run', () => {
     submit(file('write', '/tmp/x/y/a', 'x'));
     submit(file('remove', '/tmp/x'));
     submit(file('rename', '/tmp/x', '/tmp/z'));
-    expect(refused).toEqual(['/no/such/folder/a: no such file or directory', '/tmp/x: no such file or directory']);
+    expect(refused).toEqual([
+      '/no/such/folder/a: no such file or directory',
+      '/tmp/x: no such file or directory',
+    ]);
   });
 
   it('files and children are part of a checkpoint: at any instant the rest is the same', () => {
@@ -151,7 +180,11 @@ describe('files in a run', () => {
     advanceTo(sim, host, simTime(400_000));
     for (const bytes of taken) {
       const copyHost = new InProcessHost(TOY_KIND);
-      const copy = restoreCheckpoint({ ...setup, spec: sim.spec(), listener: {} }, decodeCheckpoint(bytes), copyHost);
+      const copy = restoreCheckpoint(
+        { ...setup, spec: sim.spec(), listener: {} },
+        decodeCheckpoint(bytes),
+        copyHost,
+      );
       advanceTo(copy, copyHost, simTime(400_000));
       expect(copy.traceHash()).toEqual(sim.traceHash());
       expect(copy.save()).toEqual(sim.save());

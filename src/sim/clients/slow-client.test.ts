@@ -3,7 +3,12 @@ import { expect, it } from 'vitest';
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
+import {
+  decodeCheckpoint,
+  encodeCheckpoint,
+  restoreCheckpoint,
+  takeCheckpoint,
+} from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -13,7 +18,15 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 
 const at = (ms: number, command: SimCommand): TimedCommand => ({ at: ms * 1000, command });
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand =>
-  at(ms, { type: 'start', process, client: process, argv: ['etcdctl', ...words], env: {}, stdin: undefined, columns: 0 });
+  at(ms, {
+    type: 'start',
+    process,
+    client: process,
+    argv: ['etcdctl', ...words],
+    env: {},
+    stdin: undefined,
+    columns: 0,
+  });
 
 const PUTS = 220;
 const PUTS_BEGIN = 3000;
@@ -25,7 +38,9 @@ function begin(stop: SimCommand, goOn: SimCommand) {
   const commands = [
     etcdctl(2500, 'watch', 'watch', '--prefix', 'k'),
     at(2900, stop),
-    ...Array.from({ length: PUTS }, (_, i) => etcdctl(PUTS_BEGIN + 20 * i, `put${i}`, 'put', 'k', `${i} ${filler}`)),
+    ...Array.from({ length: PUTS }, (_, i) =>
+      etcdctl(PUTS_BEGIN + 20 * i, `put${i}`, 'put', 'k', `${i} ${filler}`),
+    ),
     at(THAW, goOn),
   ];
   const out: string[] = [];
@@ -41,7 +56,8 @@ function begin(stop: SimCommand, goOn: SimCommand) {
   return { setup, sim: Simulator.begin(setup), host: createEtcdHost(), out };
 }
 
-const heard = (out: readonly string[]): number[] => [...out.join('').matchAll(/^(\d+) x/gm)].map(([, text]) => Number(text));
+const heard = (out: readonly string[]): number[] =>
+  [...out.join('').matchAll(/^(\d+) x/gm)].map(([, text]) => Number(text));
 const ALL = Array.from({ length: PUTS }, (_, i) => i);
 
 it.each<readonly [string, SimCommand, SimCommand]>([
@@ -53,11 +69,17 @@ it.each<readonly [string, SimCommand, SimCommand]>([
     const { setup, sim, host, out } = begin(stop, goOn);
     advanceTo(sim, host, simTime(THAW * 1000 - 1000));
     expect(heard(out)).toEqual([]);
-    const { watchers } = host.inspect(1, { type: 'watchers' }) as { readonly watchers: readonly { readonly state: string }[] }; // its answer
+    const { watchers } = host.inspect(1, { type: 'watchers' }) as {
+      readonly watchers: readonly { readonly state: string }[];
+    }; // its answer
     expect(watchers.map(({ state }) => state)).toEqual(['victim']);
 
     const fresh = createEtcdHost();
-    const again = restoreCheckpoint(setup, decodeCheckpoint(encodeCheckpoint(takeCheckpoint(sim, host))), fresh);
+    const again = restoreCheckpoint(
+      setup,
+      decodeCheckpoint(encodeCheckpoint(takeCheckpoint(sim, host))),
+      fresh,
+    );
     const end = simTime((THAW + 2000) * 1000);
     advanceTo(sim, host, end);
     expect(heard(out)).toEqual(ALL);

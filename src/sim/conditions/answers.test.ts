@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
-import type { DiskAnswer, LeasesAnswer, MembersAnswer, RaftAnswer, WatchersAnswer } from '#etcd/server/contract/inspection.ts';
+import type {
+  DiskAnswer,
+  LeasesAnswer,
+  MembersAnswer,
+  RaftAnswer,
+  WatchersAnswer,
+} from '#etcd/server/contract/inspection.ts';
 import { simTime } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { Condition } from '#sim/conditions/condition.ts';
@@ -21,7 +27,11 @@ interface AnswerOf {
   readonly disk: DiskAnswer;
 }
 
-function look(condition: Condition, sim: Simulator, host: ReturnType<typeof createEtcdHost>): boolean {
+function look(
+  condition: Condition,
+  sim: Simulator,
+  host: ReturnType<typeof createEtcdHost>,
+): boolean {
   condition.played(undefined);
   for (;;) {
     const found = condition.look(sim);
@@ -33,8 +43,14 @@ function look(condition: Condition, sim: Simulator, host: ReturnType<typeof crea
 /** Three members with a leader, and what can be asked of them. */
 function cluster(more: Partial<RunOptions> = {}) {
   let printed = '';
-  const listener = { output: (_process: string, _stderr: boolean, data: Uint8Array) => (printed += fromUtf8(data)) };
-  const sim = Simulator.begin({ spec: newRunSpec(4, { ...defaultRunOptions(), ...more }), programs: PROGRAMS, listener });
+  const listener = {
+    output: (_process: string, _stderr: boolean, data: Uint8Array) => (printed += fromUtf8(data)),
+  };
+  const sim = Simulator.begin({
+    spec: newRunSpec(4, { ...defaultRunOptions(), ...more }),
+    programs: PROGRAMS,
+    listener,
+  });
   const host = createEtcdHost();
   const run = (ms: number): void => advanceTo(sim, host, simTime(sim.now + 1000 * ms));
   run(3000);
@@ -46,11 +62,20 @@ function cluster(more: Partial<RunOptions> = {}) {
     etcdctl: (ms: number, ...words: string[]): string => {
       const process = `p${++processes}`;
       const before = printed.length;
-      sim.submit({ type: 'start', process, client: 'c', argv: ['etcdctl', ...words], env: {}, stdin: undefined, columns: 0 });
+      sim.submit({
+        type: 'start',
+        process,
+        client: 'c',
+        argv: ['etcdctl', ...words],
+        env: {},
+        stdin: undefined,
+        columns: 0,
+      });
       run(ms);
       return printed.slice(before);
     },
-    answer: <K extends keyof AnswerOf>(actor: number, type: K): AnswerOf[K] => host.inspect(actor, { type }) as unknown as AnswerOf[K], // the contract of inspect.ts
+    answer: <K extends keyof AnswerOf>(actor: number, type: K): AnswerOf[K] =>
+      host.inspect(actor, { type }) as unknown as AnswerOf[K], // the contract of inspect.ts
     /** Evaluates as a driver does: asks until nothing is missing. */
     holds: (text: string): boolean => {
       const parsed = parsePredicate(text);

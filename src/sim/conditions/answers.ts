@@ -4,7 +4,12 @@
  * question that has no answer yet is noted, the driver fetches it, and the condition is evaluated again.
  */
 
-import { evaluate, workingLeader, type PredicateMember, type PredicateSim } from '#terminal/predicate/predicate-eval.ts';
+import {
+  evaluate,
+  workingLeader,
+  type PredicateMember,
+  type PredicateSim,
+} from '#terminal/predicate/predicate-eval.ts';
 import type { JobStatus, Predicate } from '#terminal/predicate/predicate.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
@@ -57,10 +62,17 @@ export interface ConditionMemory {
 }
 
 /** Evaluates with the answers that there are; asks for those that are missing. */
-export function evaluateOn(sim: Simulator, predicate: Predicate, answers: Answers, memory: ConditionMemory): Evaluation {
+export function evaluateOn(
+  sim: Simulator,
+  predicate: Predicate,
+  answers: Answers,
+  memory: ConditionMemory,
+): Evaluation {
   const view = new SimView(sim, answers, memory);
   const holds = evaluate(predicate, view);
-  return view.missing.length === 0 ? { type: 'value', holds } : { type: 'ask', questions: view.missing };
+  return view.missing.length === 0
+    ? { type: 'value', holds }
+    : { type: 'ask', questions: view.missing };
 }
 
 /** Members that ever started, as conditions see them, with their numbers. */
@@ -68,12 +80,22 @@ function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor
   return sim.core.slots.flatMap(({ actor, name, life, status, cluster }) => {
     if (status === undefined) return [];
     const clusterSize = cluster?.members.length ?? 0;
-    return [{ actor, name, alive: life === 'up' || life === 'frozen', frozen: life === 'frozen', status, clusterSize }];
+    return [
+      {
+        actor,
+        name,
+        alive: life === 'up' || life === 'frozen',
+        frozen: life === 'frozen',
+        status,
+        clusterSize,
+      },
+    ];
   });
 }
 
 /** Name of the working leader: live, and followed by a majority of the voters in its term. */
-export const leaderName = (sim: Simulator): string | undefined => workingLeader(membersOf(sim))?.name;
+export const leaderName = (sim: Simulator): string | undefined =>
+  workingLeader(membersOf(sim))?.name;
 
 /** One evaluation's look at a world. */
 class SimView implements PredicateSim {
@@ -111,7 +133,11 @@ class SimView implements PredicateSim {
   }
 
   #key(member: number, key: string): Serializable {
-    const keys = this.#ask(member, { type: 'keys', key: bytesOfText(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 }, 'keys');
+    const keys = this.#ask(
+      member,
+      { type: 'keys', key: bytesOfText(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 },
+      'keys',
+    );
     return Array.isArray(keys) ? (keys as readonly Serializable[])[0] : undefined; // isArray forgets the items' type
   }
 
@@ -122,7 +148,9 @@ class SimView implements PredicateSim {
 
   leaseOf(member: number, key: string): string {
     const lease = fieldOf(this.#key(member, key), 'lease');
-    return typeof lease === 'bigint' && lease !== 0n ? BigInt.asUintN(64, lease).toString(16) : 'none';
+    return typeof lease === 'bigint' && lease !== 0n
+      ? BigInt.asUintN(64, lease).toString(16)
+      : 'none';
   }
 
   owner(member: number, prefix: string): string {
@@ -139,7 +167,8 @@ class SimView implements PredicateSim {
     for (const found of list) {
       const [key, revision] = [fieldOf(found, 'key'), fieldOf(found, 'createRevision')];
       if (!(key instanceof Uint8Array) || typeof revision !== 'number') continue;
-      if (first === undefined || revision < first.revision) first = { key: textOfBytes(key), revision };
+      if (first === undefined || revision < first.revision)
+        first = { key: textOfBytes(key), revision };
     }
     return first?.key ?? 'none';
   }
@@ -151,17 +180,27 @@ class SimView implements PredicateSim {
 
   entryTerm(member: number, index: number): number {
     const cells = this.#ask(member, { type: 'log', from: index, to: index }, 'cells');
-    const term = Array.isArray(cells) ? fieldOf((cells as readonly Serializable[])[0], 'term') : undefined; // as above
+    const term = Array.isArray(cells)
+      ? fieldOf((cells as readonly Serializable[])[0], 'term')
+      : undefined; // as above
     return typeof term === 'number' ? term : 0;
   }
 
-  messagesInFlight(kind: string, from: readonly number[] | undefined, to: readonly number[] | undefined): number {
+  messagesInFlight(
+    kind: string,
+    from: readonly number[] | undefined,
+    to: readonly number[] | undefined,
+  ): number {
     const senders = from?.map((member) => this.#actor(member));
     const receivers = to?.map((member) => this.#actor(member));
     let count = 0;
     for (const { item } of this.#sim.core.agenda.entries()) {
       if (item.type !== 'peer' || item.flight.kind !== kind) continue;
-      if (senders?.includes(item.flight.from) === false || receivers?.includes(item.flight.to) === false) continue;
+      if (
+        senders?.includes(item.flight.from) === false ||
+        receivers?.includes(item.flight.to) === false
+      )
+        continue;
       count++;
     }
     return count;
@@ -169,7 +208,8 @@ class SimView implements PredicateSim {
 
   faultsInForce(node: string | undefined): number {
     const { core } = this.#sim;
-    const member = core.slots[Number(node) - 1]?.name ?? (node === 'leader' ? leaderName(this.#sim) : node);
+    const member =
+      core.slots[Number(node) - 1]?.name ?? (node === 'leader' ? leaderName(this.#sim) : node);
     return activeFaults(core).filter(({ who }) => node === undefined || who === member).length;
   }
 
@@ -198,7 +238,8 @@ class SimView implements PredicateSim {
   outcomes(outcome: JobStatus): number {
     const { core } = this.#sim;
     let count = 0;
-    if (outcome === 'running') for (const client of core.clients.values()) count += client.processes.size;
+    if (outcome === 'running')
+      for (const client of core.clients.values()) count += client.processes.size;
     else for (const end of core.exits.values()) if (endOutcome(end) === outcome) count++;
     return count;
   }
@@ -209,7 +250,11 @@ class SimView implements PredicateSim {
 
   steppedDown(member: number): boolean {
     const now = this.#members[member]?.status.role;
-    return !this.#memory.momentless && now !== 'leader' && this.#memory.roles.get(this.#actor(member)) === 'leader';
+    return (
+      !this.#memory.momentless &&
+      now !== 'leader' &&
+      this.#memory.roles.get(this.#actor(member)) === 'leader'
+    );
   }
 
   #events(): MomentEvents {
@@ -218,7 +263,10 @@ class SimView implements PredicateSim {
   }
 
   happened(kind: string, member: number | undefined): boolean {
-    return !this.#memory.momentless && this.#events().happened(kind, member === undefined ? undefined : this.#actor(member));
+    return (
+      !this.#memory.momentless &&
+      this.#events().happened(kind, member === undefined ? undefined : this.#actor(member))
+    );
   }
 
   logged(member: number, line: number | string): boolean {
@@ -242,7 +290,8 @@ function metricOf(text: string, name: string): number {
   return Number(text.slice(start + name.length + 1, end === -1 ? undefined : end));
 }
 
-const endOutcome = (end: ProcessEnd): JobStatus => (end.code === 0 ? 'ok' : end.doubt ? 'unknown' : 'failed');
+const endOutcome = (end: ProcessEnd): JobStatus =>
+  end.code === 0 ? 'ok' : end.doubt ? 'unknown' : 'failed';
 
 /** What became of a process: its effect is unknown if it failed after a request of it may have taken effect. */
 export function outcomeOf(sim: Simulator, process: string): JobStatus | undefined {
@@ -252,9 +301,17 @@ export function outcomeOf(sim: Simulator, process: string): JobStatus | undefine
 }
 
 function fieldOf(value: Serializable | undefined, field: string): Serializable {
-  if (typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Uint8Array) return undefined;
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    Array.isArray(value) ||
+    value instanceof Uint8Array
+  )
+    return undefined;
   return (value as Readonly<Record<string, Serializable>>)[field]; // what is left of Plain
 }
 
 const textsOf = (value: Serializable): readonly string[] =>
-  Array.isArray(value) ? (value as readonly Serializable[]).filter((v) => typeof v === 'string') : []; // isArray forgets the items' type
+  Array.isArray(value)
+    ? (value as readonly Serializable[]).filter((v) => typeof v === 'string')
+    : []; // isArray forgets the items' type

@@ -18,7 +18,9 @@ export interface ConditionSetup {
 }
 
 /** What a look found. `asks`: answer with {@link Condition.answer} and look again. */
-export type Look = { readonly type: 'value'; readonly holds: boolean } | { readonly type: 'asks'; readonly questions: readonly Question[] };
+export type Look =
+  | { readonly type: 'value'; readonly holds: boolean }
+  | { readonly type: 'asks'; readonly questions: readonly Question[] };
 
 const NO_VIOLATIONS = (): readonly string[] => [];
 
@@ -47,7 +49,8 @@ export class Condition {
 
   /** Members did something, or nobody knows who: what they said is no longer the present. */
   played(actors: readonly number[] | undefined): void {
-    for (const [key, { actor }] of this.#answers) if (actors === undefined || actors.includes(actor)) this.#answers.delete(key);
+    for (const [key, { actor }] of this.#answers)
+      if (actors === undefined || actors.includes(actor)) this.#answers.delete(key);
   }
 
   answer(question: Question, answer: Serializable): void {
@@ -67,7 +70,8 @@ export class Condition {
     for (const [statement, values] of noted) {
       const known = this.#earlier.get(statement);
       if (known === undefined || this.#since === 'last-look') this.#earlier.set(statement, values);
-      else for (const [subject, value] of values) if (!known.has(subject)) known.set(subject, value);
+      else
+        for (const [subject, value] of values) if (!known.has(subject)) known.set(subject, value);
     }
     this.#roles = new Map(sim.core.slots.map(({ actor, status }) => [actor, status?.role ?? '']));
     return found;

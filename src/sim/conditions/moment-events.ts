@@ -12,10 +12,15 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Kinds that `event` knows: those of the trace, and those of the Raft core's own events. */
 export const EVENT_KINDS: readonly string[] = [
-  ...new Set([...Object.keys(TRACE_SCHEMA).filter((kind) => kind !== 'raft'), ...Object.keys(RAFT_EVENTS)]),
+  ...new Set([
+    ...Object.keys(TRACE_SCHEMA).filter((kind) => kind !== 'raft'),
+    ...Object.keys(RAFT_EVENTS),
+  ]),
 ].sort();
 
-const LINES: ReadonlyMap<string, number> = new Map(Object.entries(LOG_LINES).map(([name, { id }]) => [name, id]));
+const LINES: ReadonlyMap<string, number> = new Map(
+  Object.entries(LOG_LINES).map(([name, { id }]) => [name, id]),
+);
 
 export interface MomentEvents {
   /** @param actor undefined: whoever */
@@ -33,21 +38,40 @@ interface Happened {
 
 /** Reads the latest instant. Right after a restore nothing is known of it. */
 export function momentOf(sim: Simulator): MomentEvents {
-  const events: Happened[] = sim.core.trace.blocksAt(sim.now).flatMap((block) => decodeTrace(block).map(happenedBy));
+  const events: Happened[] = sim.core.trace
+    .blocksAt(sim.now)
+    .flatMap((block) => decodeTrace(block).map(happenedBy));
   return {
-    happened: (kind, actor) => events.some((e) => e.kind === kind && (actor === undefined || e.actors.includes(actor))),
-    logged: (actor, line) => events.some(({ actors, event }) => event.type === 'log' && actors.includes(actor) && isLine(event, line)),
+    happened: (kind, actor) =>
+      events.some((e) => e.kind === kind && (actor === undefined || e.actors.includes(actor))),
+    logged: (actor, line) =>
+      events.some(
+        ({ actors, event }) =>
+          event.type === 'log' && actors.includes(actor) && isLine(event, line),
+      ),
   };
 }
 
 function happenedBy(event: TraceEvent): Happened {
   const actors = [eventActor(event.id)];
   if ('member' in event) actors.push(event.member);
-  if (event.type === 'message-delivered' || event.type === 'message-lost' || event.type === 'message-duplicated') actors.push(event.to);
-  return { kind: event.type === 'raft' ? decodeEvent(event.event).type : event.type, actors, event };
+  if (
+    event.type === 'message-delivered' ||
+    event.type === 'message-lost' ||
+    event.type === 'message-duplicated'
+  )
+    actors.push(event.to);
+  return {
+    kind: event.type === 'raft' ? decodeEvent(event.event).type : event.type,
+    actors,
+    event,
+  };
 }
 
-function isLine(event: Extract<TraceEvent, { readonly type: 'log' }>, line: number | string): boolean {
+function isLine(
+  event: Extract<TraceEvent, { readonly type: 'log' }>,
+  line: number | string,
+): boolean {
   if (typeof line === 'number') return event.line === line;
   const known = LINES.get(line);
   return known === undefined ? event.message.includes(line) : event.line === known;

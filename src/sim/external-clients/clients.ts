@@ -59,7 +59,9 @@ const DATA_MAX = 1024 * 1024;
 function piecesOf(lines: readonly string[]): readonly string[] {
   const all = lines.join('');
   // A line is ASCII but for what a client names in its headers, and those are no characters of two halves.
-  return Array.from({ length: Math.max(1, Math.ceil(all.length / DATA_MAX)) }, (_, i) => all.slice(i * DATA_MAX, (i + 1) * DATA_MAX));
+  return Array.from({ length: Math.max(1, Math.ceil(all.length / DATA_MAX)) }, (_, i) =>
+    all.slice(i * DATA_MAX, (i + 1) * DATA_MAX),
+  );
 }
 
 /** Mutable; one for a world. */
@@ -83,12 +85,16 @@ export class ExternalClients {
       if (event.type === 'open') {
         const connection = this.#byProcess.get(event.process);
         const call = client.calls.get(number)?.programCall;
-        if (connection !== undefined && call !== undefined) this.#calls.set(key, { connection, call });
+        if (connection !== undefined && call !== undefined)
+          this.#calls.set(key, { connection, call });
         return;
       }
       const open = this.#calls.get(key);
       if (open === undefined || event.type === 'send') return;
-      const isOver = event.type !== 'message' && event.type !== 'http-head' && !(event.type === 'http-body' && !event.last);
+      const isOver =
+        event.type !== 'message' &&
+        event.type !== 'http-head' &&
+        !(event.type === 'http-body' && !event.last);
       if (isOver) this.#calls.delete(key);
       if (event.type !== 'cancel') open.connection.listener.call(open.call, event);
     },
@@ -118,7 +124,15 @@ export class ExternalClients {
 
   /** A connection that says something for the first time. */
   connect(about: ExternalConnection, listener: ExternalListener): ExternalLine {
-    const connection: Connection = { ...about, listener, process: '', client: '', lines: [], pendingBytes: 0, isClosed: false };
+    const connection: Connection = {
+      ...about,
+      listener,
+      process: '',
+      client: '',
+      lines: [],
+      pendingBytes: 0,
+      isClosed: false,
+    };
     this.#connections.add(connection);
     return {
       say: (input) => {
@@ -127,7 +141,9 @@ export class ExternalClients {
         if (connection.pendingBytes > PENDING_MIB_MAX * 1024 * 1024) {
           connection.lines = [];
           connection.isClosed = true;
-          listener.ended(`more than ${PENDING_MIB_MAX} MiB of this connection's requests are waiting for the cluster`);
+          listener.ended(
+            `more than ${PENDING_MIB_MAX} MiB of this connection's requests are waiting for the cluster`,
+          );
           return;
         }
         const line = externalLine(input);
@@ -195,7 +211,12 @@ export class ExternalClients {
     connection.pendingBytes = 0;
     const pieces = piecesOf(lines);
     for (const [i, data] of pieces.entries()) {
-      const refusal = give({ type: 'stdin', process, data, end: isClosed && i === pieces.length - 1 });
+      const refusal = give({
+        type: 'stdin',
+        process,
+        data,
+        end: isClosed && i === pieces.length - 1,
+      });
       if (refusal !== undefined) return refusal;
     }
     return undefined;
@@ -229,5 +250,8 @@ function isCut(core: SimState, connection: Connection): boolean {
   if (client === undefined) return false;
   const member = routeTo(core, connection.endpoint);
   const { links } = core;
-  return client.frozen || (member !== 0 && (links.isCut(member, client.actor) || links.isCut(client.actor, member)));
+  return (
+    client.frozen ||
+    (member !== 0 && (links.isCut(member, client.actor) || links.isCut(client.actor, member)))
+  );
 }

@@ -5,7 +5,11 @@ import { utf8 } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
-import { externalLine, readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
+import {
+  externalLine,
+  readExternalInput,
+  type ExternalInput,
+} from '#sim/external-clients/input.ts';
 import { externalActivity, externalRequestLabel } from '#sim/external-clients/labels.ts';
 import { agentName, SHARED_CLIENT } from '#sim/external-clients/names.ts';
 import { externalProgram } from '#sim/external-clients/program.ts';
@@ -15,8 +19,23 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 const INPUTS: readonly ExternalInput[] = [
-  { do: 'call', call: 1, method: '/etcdserverpb.KV/Put', body: utf8('ä\n'), open: true, token: 't', requireLeader: true },
-  { do: 'http', call: 2, method: 'GET', target: '/health', headers: [['Host', 'a']], body: new Uint8Array(0) },
+  {
+    do: 'call',
+    call: 1,
+    method: '/etcdserverpb.KV/Put',
+    body: utf8('ä\n'),
+    open: true,
+    token: 't',
+    requireLeader: true,
+  },
+  {
+    do: 'http',
+    call: 2,
+    method: 'GET',
+    target: '/health',
+    headers: [['Host', 'a']],
+    body: new Uint8Array(0),
+  },
   { do: 'message', call: 1, body: utf8('m') },
   { do: 'half-close', call: 1 },
   { do: 'cancel', call: 1 },
@@ -28,12 +47,16 @@ describe('what a program outside says', () => {
     expect(readExternalInput(externalLine(input))).toEqual(input);
   });
 
-  it.each(['', 'x', '{}', '{"do":"call"}', '{"do":"message","call":1,"body":"?"}', '{"do":"cancel","call":-1}'])(
-    'is passed over where it says nothing: %s',
-    (line) => {
-      expect(readExternalInput(line)).toBeUndefined();
-    },
-  );
+  it.each([
+    '',
+    'x',
+    '{}',
+    '{"do":"call"}',
+    '{"do":"message","call":1,"body":"?"}',
+    '{"do":"cancel","call":-1}',
+  ])('is passed over where it says nothing: %s', (line) => {
+    expect(readExternalInput(line)).toBeUndefined();
+  });
 
   it('may come in pieces', () => {
     const { state } = externalProgram.start({
@@ -45,11 +68,16 @@ describe('what a program outside says', () => {
       profile: '3.5',
     });
     const line = externalLine({ do: 'cancel', call: 3 });
-    const half = externalProgram.step(state, { type: 'stdin', data: utf8(line.slice(0, 9)) }, simTime(0));
+    const half = externalProgram.step(
+      state,
+      { type: 'stdin', data: utf8(line.slice(0, 9)) },
+      simTime(0),
+    );
     expect(half.effects).toEqual([]);
-    expect(externalProgram.step(half.state, { type: 'stdin', data: utf8(line.slice(9)) }, simTime(0)).effects).toEqual([
-      { type: 'cancel', call: 3 },
-    ]);
+    expect(
+      externalProgram.step(half.state, { type: 'stdin', data: utf8(line.slice(9)) }, simTime(0))
+        .effects,
+    ).toEqual([{ type: 'cancel', call: 3 }]);
   });
 });
 
@@ -89,33 +117,57 @@ describe('labels', () => {
     ['POST /v3/kv/put', [http('/v3/kv/put', '{')]],
     [undefined, [grpc('KV/Put', ''), grpc('KV/Range', '')]],
   ])('name a request as etcdctl would, or by its method: %s', (label, inputs) => {
-    expect(externalRequestLabel({ type: 'stdin', process: 'p', data: inputs.map(externalLine).join(''), end: false })).toBe(label);
+    expect(
+      externalRequestLabel({
+        type: 'stdin',
+        process: 'p',
+        data: inputs.map(externalLine).join(''),
+        end: false,
+      }),
+    ).toBe(label);
   });
 
   it('name a client by remote port and user agent', () => {
-    expect(externalActivity(['outside-client', '127.0.0.1:2379', 'tool/1', '127.0.0.1:50000'])).toBe(':50000 tool/1');
+    expect(
+      externalActivity(['outside-client', '127.0.0.1:2379', 'tool/1', '127.0.0.1:50000']),
+    ).toBe(':50000 tool/1');
     expect(externalActivity(['etcdctl', 'get', 'a'])).toBeUndefined();
   });
 });
 
-const begin = (clients: ExternalClients): { readonly sim: Simulator; readonly host: ReturnType<typeof createEtcdHost> } => {
+const begin = (
+  clients: ExternalClients,
+): { readonly sim: Simulator; readonly host: ReturnType<typeof createEtcdHost> } => {
   const host = createEtcdHost();
   const spec = newRunSpec(1, { ...defaultRunOptions(), nodes: 1 });
-  const sim = Simulator.begin({ spec, programs: PROGRAMS, listener: clients.listener, endless: { recordedBytesMax: Infinity } });
+  const sim = Simulator.begin({
+    spec,
+    programs: PROGRAMS,
+    listener: clients.listener,
+    endless: { recordedBytesMax: Infinity },
+  });
   advanceTo(sim, host, simTime(2_000_000));
   return { sim, host };
 };
 
 describe('clients outside', () => {
   const about = { endpoint: '127.0.0.1:2379', agent: 'tool/1', address: '127.0.0.1:50000' };
-  const health: ExternalInput = { do: 'http', call: 1, method: 'GET', target: '/health', headers: [], body: new Uint8Array(0) };
+  const health: ExternalInput = {
+    do: 'http',
+    call: 1,
+    method: 'GET',
+    target: '/health',
+    headers: [],
+    body: new Uint8Array(0),
+  };
 
   it('keep their name, and what lies on it, when they dial again', () => {
     const clients = new ExternalClients();
     const { sim, host } = begin(clients);
     const heard: string[] = [];
     const listener = (name: string) => ({
-      call: (_call: number, event: { readonly type: string }) => void heard.push(`${name} ${event.type}`),
+      call: (_call: number, event: { readonly type: string }) =>
+        void heard.push(`${name} ${event.type}`),
       ended: () => void heard.push(`${name} ended`),
     });
     const first = clients.connect(about, listener('first'));
@@ -124,7 +176,12 @@ describe('clients outside', () => {
     other.say(health);
     expect(clients.submit(sim)).toEqual([]);
     advanceTo(sim, host, simTime(sim.now + 100_000));
-    expect(heard).toEqual(['first http-head', 'first http-body', 'other http-head', 'other http-body']);
+    expect(heard).toEqual([
+      'first http-head',
+      'first http-body',
+      'other http-head',
+      'other http-body',
+    ]);
 
     sim.submit({ type: 'freeze', nodes: ['tool-1'] });
     advanceTo(sim, host, simTime(sim.now + 1000));
@@ -151,43 +208,55 @@ describe('clients outside', () => {
   it.each([
     ['one user agent', () => 'tool', 'late-1'],
     ['different user agents', (i: number) => `tool${i}`, SHARED_CLIENT],
-  ])('are all served, and released when they close: 1,500 connections with %s', (_name, agentOf, lateName) => {
-    const clients = new ExternalClients();
-    const { sim, host } = begin(clients);
-    let answers = 0;
-    const open = (agent: string) => {
-      const line = clients.connect(
-        { ...about, agent },
-        { call: (_call, event) => void (answers += Number(event.type === 'http-body')), ended: () => undefined },
-      );
-      line.say(health);
-      return line;
-    };
-    const play = (): void => {
-      expect(clients.submit(sim)).toEqual([]);
-      advanceTo(sim, host, simTime(sim.now + 500_000));
-    };
-    const running = () => Array.from(sim.core.clients.values()).filter(({ processes }) => processes.size > 0);
+  ])(
+    'are all served, and released when they close: 1,500 connections with %s',
+    (_name, agentOf, lateName) => {
+      const clients = new ExternalClients();
+      const { sim, host } = begin(clients);
+      let answers = 0;
+      const open = (agent: string) => {
+        const line = clients.connect(
+          { ...about, agent },
+          {
+            call: (_call, event) => void (answers += Number(event.type === 'http-body')),
+            ended: () => undefined,
+          },
+        );
+        line.say(health);
+        return line;
+      };
+      const play = (): void => {
+        expect(clients.submit(sim)).toEqual([]);
+        advanceTo(sim, host, simTime(sim.now + 500_000));
+      };
+      const running = () =>
+        Array.from(sim.core.clients.values()).filter(({ processes }) => processes.size > 0);
 
-    const lines = Array.from({ length: 1500 }, (_, i) => open(agentOf(i)));
-    play();
-    expect(answers).toBe(1500);
-    for (const line of lines) line.close();
-    play();
-    expect([running(), clients.isWaiting]).toEqual([[], false]);
+      const lines = Array.from({ length: 1500 }, (_, i) => open(agentOf(i)));
+      play();
+      expect(answers).toBe(1500);
+      for (const line of lines) line.close();
+      play();
+      expect([running(), clients.isWaiting]).toEqual([[], false]);
 
-    open('late');
-    play();
-    expect([answers, ...running().map(({ name }) => name)]).toEqual([1501, lateName]);
-    expect(sim.submit({ type: 'client', client: 'terminal', retry: 'none' }).type).toBe('ok');
-  });
+      open('late');
+      play();
+      expect([answers, ...running().map(({ name }) => name)]).toEqual([1501, lateName]);
+      expect(sim.submit({ type: 'client', client: 'terminal', retry: 'none' }).type).toBe('ok');
+    },
+  );
 
   it('are refused with the reason when too much of their input waits', () => {
     const refusals: unknown[] = [];
-    const line = new ExternalClients().connect(about, { call: () => undefined, ended: (refusal) => void refusals.push(refusal) });
+    const line = new ExternalClients().connect(about, {
+      call: () => undefined,
+      ended: (refusal) => void refusals.push(refusal),
+    });
     const large = { ...health, target: 'x'.repeat(1024 * 1024) };
     for (let i = 0; i < 130; i++) line.say(large);
-    expect(refusals).toEqual(["more than 128 MiB of this connection's requests are waiting for the cluster"]);
+    expect(refusals).toEqual([
+      "more than 128 MiB of this connection's requests are waiting for the cluster",
+    ]);
   });
 
   it('may say more than a run records: it goes on, and says that it is not whole', () => {

@@ -21,21 +21,34 @@ const VERBS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** `:51234 grpc-go/1.26.0`: remote port and user agent. Undefined for other programs. */
-export function externalActivity([program, , agent = '', address = '']: readonly string[]): string | undefined {
-  return program === EXTERNAL_PROGRAM ? `${address.slice(address.lastIndexOf(':'))} ${agent}`.trim() : undefined;
+export function externalActivity([program, , agent = '', address = '']: readonly string[]):
+  | string
+  | undefined {
+  return program === EXTERNAL_PROGRAM
+    ? `${address.slice(address.lastIndexOf(':'))} ${agent}`.trim()
+    : undefined;
 }
 
 /** `put foo bar`, as etcdctl would be called, for a command with which an outside client opens exactly one call. */
 export function externalRequestLabel(command: SimCommand): string | undefined {
-  if (command.type !== 'stdin' || !command.data.startsWith('{"') || command.data.length > DATA_CHARS_MAX) return undefined;
+  if (
+    command.type !== 'stdin' ||
+    !command.data.startsWith('{"') ||
+    command.data.length > DATA_CHARS_MAX
+  )
+    return undefined;
   const inputs = command.data.trimEnd().split('\n').map(readExternalInput);
   const [request, another] = inputs.filter((input) => input?.do === 'call' || input?.do === 'http');
   return request === undefined || another !== undefined ? undefined : labelOf(request);
 }
 
 function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): string | undefined {
-  const fallback = request.do === 'http' ? `${request.method} ${request.target}` : request.method.split('/').at(-1);
-  const method = request.do === 'http' ? gatewayMethod(request.target) : methodByPath(request.method);
+  const fallback =
+    request.do === 'http'
+      ? `${request.method} ${request.target}`
+      : request.method.split('/').at(-1);
+  const method =
+    request.do === 'http' ? gatewayMethod(request.target) : methodByPath(request.method);
   const verb = VERBS.get(method?.path ?? '');
   if (method === undefined || verb === undefined) return fallback;
   if (request.do === 'http') {
@@ -52,5 +65,10 @@ function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): stri
 
 function withKeyAndValue(verb: string, message: unknown): string {
   const { key, value } = message as { readonly key?: Uint8Array; readonly value?: Uint8Array }; // a request of `VERBS`
-  return [verb, ...[key, value].flatMap((bytes) => (bytes === undefined || bytes.length === 0 ? [] : fromUtf8(bytes)))].join(' ');
+  return [
+    verb,
+    ...[key, value].flatMap((bytes) =>
+      bytes === undefined || bytes.length === 0 ? [] : fromUtf8(bytes),
+    ),
+  ].join(' ');
 }

@@ -32,14 +32,16 @@ export class ClientNames {
 
   /** Returns the lowest free name for a user agent, such as `grpc-go-1`, or {@link SHARED_CLIENT}. */
   take(core: SimState, agent: string): string {
-    if (this.#indexed < core.clients.size) for (const client of core.clients.values()) this.#clients.set(client.name, client);
+    if (this.#indexed < core.clients.size)
+      for (const client of core.clients.values()) this.#clients.set(client.name, client);
     this.#indexed = core.clients.size;
     const kind = agentName(agent);
     for (let number = 1; ; number++) {
       const name = `${kind}-${number}`;
       if (this.#inUse.has(name) || core.slots.some((slot) => slot.name === name)) continue;
       if (!this.#clients.has(name)) {
-        if (this.#clients.size >= (number === 1 ? FIRST_NAMES_MAX : FURTHER_NAMES_MAX)) return SHARED_CLIENT;
+        if (this.#clients.size >= (number === 1 ? FIRST_NAMES_MAX : FURTHER_NAMES_MAX))
+          return SHARED_CLIENT;
         this.#clients.set(name, undefined);
       }
       const processes = Array.from(this.#clients.get(name)?.processes.values() ?? []);

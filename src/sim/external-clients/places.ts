@@ -38,7 +38,11 @@ export function addressesOf({ core }: Simulator, first: number): readonly Member
 export function placesOf(sim: Simulator, first?: number): readonly MemberPlace[] {
   if (first === undefined) return advertisedPlaces(sim);
   return sim.core.slots
-    .filter(({ life, config }) => (life === 'up' || life === 'frozen') && config.listenClientUrls.some((url) => url.startsWith('http://')))
+    .filter(
+      ({ life, config }) =>
+        (life === 'up' || life === 'frozen') &&
+        config.listenClientUrls.some((url) => url.startsWith('http://')),
+    )
     .map(({ actor, life }) => ({ port: hostPortOf(actor, first), isFrozen: life === 'frozen' }));
 }
 

@@ -22,7 +22,16 @@ function effectsOf(endpoint: string, input: ExternalInput): readonly ProgramEffe
     case 'call': {
       const { method, body, token = '', requireLeader, open } = input;
       const asks = requireLeader === true ? { requireLeader } : {};
-      const opened: ProgramEffect = { type: 'open', call, endpoint, method, body, token, paced: true, ...asks };
+      const opened: ProgramEffect = {
+        type: 'open',
+        call,
+        endpoint,
+        method,
+        body,
+        token,
+        paced: true,
+        ...asks,
+      };
       return open === true ? [opened] : [opened, { type: 'half-close', call }];
     }
     case 'http': {
@@ -39,7 +48,10 @@ function effectsOf(endpoint: string, input: ExternalInput): readonly ProgramEffe
   }
 }
 
-const exit = (state: State, code: number): ProgramStep => ({ state: { ...state }, effects: [{ type: 'exit', code }] });
+const exit = (state: State, code: number): ProgramStep => ({
+  state: { ...state },
+  effects: [{ type: 'exit', code }],
+});
 
 export const externalProgram: Program = {
   start: ({ argv }) => ({ state: { endpoint: argv[1] ?? '', begun: '' }, effects: [] }),
@@ -50,13 +62,19 @@ export const externalProgram: Program = {
     if (event.type !== 'stdin') return { state: plain, effects: [] };
     const data = fromUtf8(event.data);
     // A long line comes in many pieces, and is looked through once.
-    if (!data.includes('\n')) return { state: { endpoint: state.endpoint, begun: state.begun + data }, effects: [] };
+    if (!data.includes('\n'))
+      return { state: { endpoint: state.endpoint, begun: state.begun + data }, effects: [] };
     const lines = `${state.begun}${data}`.split('\n');
     const begun = lines.pop() ?? '';
     const effects = lines.flatMap((line): readonly ProgramEffect[] => {
       const input = readExternalInput(line);
       return input === undefined
-        ? [{ type: 'stderr', data: utf8(`${EXTERNAL_PROGRAM}: not understood: ${line.slice(0, 200)}\n`) }]
+        ? [
+            {
+              type: 'stderr',
+              data: utf8(`${EXTERNAL_PROGRAM}: not understood: ${line.slice(0, 200)}\n`),
+            },
+          ]
         : effectsOf(state.endpoint, input);
     });
     return { state: { endpoint: state.endpoint, begun }, effects };

@@ -19,7 +19,12 @@ export type ToTab =
 
 /** From the tab. */
 export type FromTab =
-  | { readonly tell: 'call'; readonly connection: number; readonly call: number; readonly event: CallEvent }
+  | {
+      readonly tell: 'call';
+      readonly connection: number;
+      readonly call: number;
+      readonly event: CallEvent;
+    }
   | { readonly tell: 'ended'; readonly connection: number; readonly refusal?: string | undefined }
   /** When something of it has changed. `silent`: connections to which nothing comes back now. */
   | {
@@ -37,7 +42,13 @@ const name = v.pipe(v.string(), v.maxLength(1000));
 
 const toTab = v.array(
   v.variant('do', [
-    v.object({ do: v.literal('connect'), connection: count, endpoint: name, agent: v.string(), address: name }),
+    v.object({
+      do: v.literal('connect'),
+      connection: count,
+      endpoint: name,
+      agent: v.string(),
+      address: name,
+    }),
     v.object({ do: v.literal('say'), connection: count, line: v.string() }),
     v.object({ do: v.literal('close'), connection: count }),
   ]),
@@ -54,7 +65,11 @@ const event = v.variant('type', [
   v.object({ type: v.literal('message'), body }),
   v.object({ type: v.literal('end'), code: count, message: v.string() }),
   v.object({ type: v.picklist(['refused', 'broken']) }),
-  v.object({ type: v.literal('http-head'), status: count, headers: v.array(v.tuple([v.string(), v.string()])) }),
+  v.object({
+    type: v.literal('http-head'),
+    status: count,
+    headers: v.array(v.tuple([v.string(), v.string()])),
+  }),
   v.object({ type: v.literal('http-body'), body, last: v.boolean() }),
 ]) satisfies v.GenericSchema<unknown, CallEvent>;
 
@@ -75,7 +90,9 @@ const fromTab = v.array(
 export const textToTab = (messages: readonly ToTab[]): string => JSON.stringify(messages);
 
 export const textFromTab = (messages: readonly FromTab[]): string =>
-  JSON.stringify(messages, (key, value: unknown) => (key === 'body' && value instanceof Uint8Array ? base64(value) : value));
+  JSON.stringify(messages, (key, value: unknown) =>
+    key === 'body' && value instanceof Uint8Array ? base64(value) : value,
+  );
 
 function parsed(text: string): unknown {
   try {

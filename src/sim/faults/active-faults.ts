@@ -15,12 +15,20 @@ export interface FaultInForce {
 
 export function activeFaults(core: Readonly<SimState>): readonly FaultInForce[] {
   const { sides } = core.links;
-  const partition = sides.map((side) => side.map((actor) => actorName(core, actor)).join(',')).join(' / ');
+  const partition = sides
+    .map((side) => side.map((actor) => actorName(core, actor)).join(','))
+    .join(' / ');
   return [
     ...(sides.length > 1 ? [{ who: 'network', what: `partition ${partition}` }] : []),
-    ...core.links.all().flatMap((link) => (isPlain(link) ? [] : [{ who: 'network', what: linkText(core, link) }])),
-    ...core.slots.flatMap((slot) => memberFaults(core, slot).map((what) => ({ who: slot.name, what }))),
-    ...[...core.clients.values()].flatMap((client) => clockFaults(client.clock).map((what) => ({ who: client.name, what }))),
+    ...core.links
+      .all()
+      .flatMap((link) => (isPlain(link) ? [] : [{ who: 'network', what: linkText(core, link) }])),
+    ...core.slots.flatMap((slot) =>
+      memberFaults(core, slot).map((what) => ({ who: slot.name, what })),
+    ),
+    ...[...core.clients.values()].flatMap((client) =>
+      clockFaults(client.clock).map((what) => ({ who: client.name, what })),
+    ),
   ];
 }
 
@@ -38,15 +46,24 @@ function linkText(core: Readonly<SimState>, link: Link): string {
   ].join(' ');
 }
 
-function memberFaults({ options }: Readonly<SimState>, { latency, disk, armed, clock }: SimMember): readonly string[] {
+function memberFaults(
+  { options }: Readonly<SimState>,
+  { latency, disk, armed, clock }: SimMember,
+): readonly string[] {
   return [
-    ...(sameLatency(latency.wal, options.walLatency) ? [] : [`disk latency ${rangeText(latency.wal)}`]),
-    ...(sameLatency(latency.backend, options.backendLatency) ? [] : [`disk backend-latency ${rangeText(latency.backend)}`]),
+    ...(sameLatency(latency.wal, options.walLatency)
+      ? []
+      : [`disk latency ${rangeText(latency.wal)}`]),
+    ...(sameLatency(latency.backend, options.backendLatency)
+      ? []
+      : [`disk backend-latency ${rangeText(latency.backend)}`]),
     ...(disk.full ? ['disk full'] : []),
     ...(disk.failFsync ? ['disk fail-fsync'] : []),
     ...(disk.tear === undefined ? [] : [`disk tear ${disk.tear}`]),
     ...(disk.isCorrupt ? ['disk corrupt'] : []),
-    ...(armed === undefined ? [] : [`kill at ${armed.point}${armed.powerLoss ? ' power-loss' : ''}`]),
+    ...(armed === undefined
+      ? []
+      : [`kill at ${armed.point}${armed.powerLoss ? ' power-loss' : ''}`]),
     ...clockFaults(clock),
   ];
 }

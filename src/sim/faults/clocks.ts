@@ -16,8 +16,16 @@ interface ClockChange {
  * From now on a clock runs at another rate, which all that its owner times feels, or tells a time of day that is off by
  * so much more.
  */
-export function changeClock(core: SimState, owner: SimMember | ClientActor, change: ClockChange, cause: EventId): void {
-  const setting = settingText({ rate: change.rate, jump: change.jumpMicros === undefined ? undefined : `${change.jumpMicros}us` });
+export function changeClock(
+  core: SimState,
+  owner: SimMember | ClientActor,
+  change: ClockChange,
+  cause: EventId,
+): void {
+  const setting = settingText({
+    rate: change.rate,
+    jump: change.jumpMicros === undefined ? undefined : `${change.jumpMicros}us`,
+  });
   core.events.emit('clock-changed', nowOf(core), cause, { member: owner.actor, setting });
   const { clock } = owner;
   const rate = change.rate ?? clock.rate;
@@ -28,13 +36,16 @@ export function changeClock(core: SimState, owner: SimMember | ClientActor, chan
       ? { since: clock.since, base: clock.base, rate, offset }
       : { since: core.now, base: memberTime(owner, core.now), rate, offset };
   if (rate === clock.rate) return;
-  const later = (at: number): number => toGrid(core.now + (Math.max(0, at - core.now) * clock.rate) / rate);
+  const later = (at: number): number =>
+    toGrid(core.now + (Math.max(0, at - core.now) * clock.rate) / rate);
   if ('wakeAt' in owner) {
     if (owner.wakeAt !== undefined) owner.wakeAt = later(owner.wakeAt);
     return;
   }
   core.agenda.rewrite((entry) =>
-    entry.item.type === 'timer' && entry.item.client === owner.actor ? { at: later(entry.at), item: entry.item } : entry,
+    entry.item.type === 'timer' && entry.item.client === owner.actor
+      ? { at: later(entry.at), item: entry.item }
+      : entry,
   );
 }
 
@@ -42,5 +53,10 @@ export function changeClock(core: SimState, owner: SimMember | ClientActor, chan
 export function healClock(core: SimState, owner: SimMember | ClientActor, cause: EventId): void {
   const { rate, offset } = owner.clock;
   if (rate === 1 && offset === 0) return;
-  changeClock(core, owner, { ...(rate === 1 ? {} : { rate: 1 }), ...(offset === 0 ? {} : { jumpMicros: -offset }) }, cause);
+  changeClock(
+    core,
+    owner,
+    { ...(rate === 1 ? {} : { rate: 1 }), ...(offset === 0 ? {} : { jumpMicros: -offset }) },
+    cause,
+  );
 }

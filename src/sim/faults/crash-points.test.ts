@@ -4,7 +4,11 @@ import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-
 import { playLines } from '#sim/testing/play-lines.ts';
 
 const NEW = 'play new --nodes 3 --seed 8 --snapshot-count 20 --catch-up-entries 3';
-const BOOT = [NEW, 'play until "leader and voters = 3 on all and revision >= 1 on all"', 'play run 2s'];
+const BOOT = [
+  NEW,
+  'play until "leader and voters = 3 on all and revision >= 1 on all"',
+  'play run 2s',
+];
 const ALL = '--endpoints=127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';
 const puts = (from: number, to: number): string[] =>
   Array.from({ length: to - from + 1 }, (_, i) => `at leader: etcdctl put k${from + i} v`);
@@ -13,7 +17,12 @@ const puts = (from: number, to: number): string[] =>
 const LAGGING = ['play isolate 3', ...puts(1, 40), 'play run 1s'];
 
 /** How each point is reached: on whom it is armed, after which lines, by which lines. */
-const WAYS: Readonly<Record<CrashPoint, { readonly before?: readonly string[]; readonly on: string; readonly by: readonly string[] }>> = {
+const WAYS: Readonly<
+  Record<
+    CrashPoint,
+    { readonly before?: readonly string[]; readonly on: string; readonly by: readonly string[] }
+  >
+> = {
   raftBeforeSave: { on: 'leader', by: ['&w etcdctl put a 1'] },
   walBeforeSync: { on: 'leader', by: ['&w etcdctl put a 1'] },
   walAfterSync: { on: 'leader', by: ['&w etcdctl put a 1'] },
@@ -28,11 +37,23 @@ const WAYS: Readonly<Record<CrashPoint, { readonly before?: readonly string[]; r
   raftAfterWALRelease: { before: LAGGING, on: '3', by: ['play heal'] },
   playBeforeApply: { on: 'leader', by: ['&w etcdctl put a 1'] },
   playAfterApply: { on: 'leader', by: ['&w etcdctl put a 1'] },
-  beforeApplyOneConfChange: { before: ['play run 6s'], on: '3', by: ['&w etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680'] },
-  playAfterApplyOneConfChange: { before: ['play run 6s'], on: '3', by: ['&w etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680'] },
+  beforeApplyOneConfChange: {
+    before: ['play run 6s'],
+    on: '3',
+    by: ['&w etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680'],
+  },
+  playAfterApplyOneConfChange: {
+    before: ['play run 6s'],
+    on: '3',
+    by: ['&w etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680'],
+  },
   beforeCommit: { on: '3', by: ['&w etcdctl put a 1'] },
   afterCommit: { on: '3', by: ['&w etcdctl put a 1'] },
-  compactBeforeCommitScheduledCompact: { before: puts(1, 5), on: '3', by: ['&w etcdctl compact 4'] },
+  compactBeforeCommitScheduledCompact: {
+    before: puts(1, 5),
+    on: '3',
+    by: ['&w etcdctl compact 4'],
+  },
   compactBeforeCommitBatch: { before: puts(1, 5), on: '3', by: ['&w etcdctl compact 4'] },
   compactAfterCommitBatch: { before: puts(1, 5), on: '3', by: ['&w etcdctl compact 4'] },
   compactBeforeSetFinishedCompact: { before: puts(1, 5), on: '3', by: ['&w etcdctl compact 4'] },
@@ -42,26 +63,29 @@ const WAYS: Readonly<Record<CrashPoint, { readonly before?: readonly string[]; r
 };
 
 describe('a crash point (etcd: gofail)', () => {
-  it.each(CRASH_POINT_NAMES)('%s: the member dies there, comes back, and nothing acknowledged is lost', (point) => {
-    const { before = [], on, by } = WAYS[point];
-    const lines = [...BOOT, `etcdctl put survives yes`, ...before];
-    const run = playLines(
-      ...lines,
-      `play kill ${on} --at ${point}`,
-      ...by,
-      'play run 3s',
-      'play restart all',
-      `play until "leader and key \\"survives\\" = \\"yes\\" on all" --within 30s`,
-      'expect-exit 0',
-      `etcdctl ${ALL} put again yes --command-timeout=20s`,
-      'expect OK',
-      'play until "applied >= 1 on all and faults = 0"',
-    );
-    expect(run.failure).toBeUndefined();
-    const reached = run.events.filter((e) => e.type === 'crash-point-reached');
-    expect(reached).toMatchObject([{ point, powerLoss: false }]);
-    expect(run.sim.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
-  });
+  it.each(CRASH_POINT_NAMES)(
+    '%s: the member dies there, comes back, and nothing acknowledged is lost',
+    (point) => {
+      const { before = [], on, by } = WAYS[point];
+      const lines = [...BOOT, `etcdctl put survives yes`, ...before];
+      const run = playLines(
+        ...lines,
+        `play kill ${on} --at ${point}`,
+        ...by,
+        'play run 3s',
+        'play restart all',
+        `play until "leader and key \\"survives\\" = \\"yes\\" on all" --within 30s`,
+        'expect-exit 0',
+        `etcdctl ${ALL} put again yes --command-timeout=20s`,
+        'expect OK',
+        'play until "applied >= 1 on all and faults = 0"',
+      );
+      expect(run.failure).toBeUndefined();
+      const reached = run.events.filter((e) => e.type === 'crash-point-reached');
+      expect(reached).toMatchObject([{ point, powerLoss: false }]);
+      expect(run.sim.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
+    },
+  );
 
   it('lets stand what was sent before, and nothing after it happens: a leader that dies between send and flush has its entry on the followers', () => {
     const run = playLines(
@@ -74,7 +98,11 @@ describe('a crash point (etcd: gofail)', () => {
     expect(run.failure).toBeUndefined();
     const died = run.events.find((e) => e.type === 'crash-point-reached');
     const member = died?.type === 'crash-point-reached' ? died.member : 0;
-    expect(run.events.filter((e) => e.id > 0 && e.at > (died?.at ?? 0) && 'member' in e && e.member === member)).toEqual([]);
+    expect(
+      run.events.filter(
+        (e) => e.id > 0 && e.at > (died?.at ?? 0) && 'member' in e && e.member === member,
+      ),
+    ).toEqual([]);
   });
 
   it('refuses a name that is none, with the names that there are, and a member that does not run', () => {

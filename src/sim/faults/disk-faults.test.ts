@@ -3,14 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { LOG_LINES } from '#etcd/server/contract/log-lines.ts';
 import { playLines, type PlayedLines } from '#sim/testing/play-lines.ts';
 
-const BOOT = ['play new --nodes 3 --seed 8', 'play until "leader and voters = 3 on all"', 'play run 2s'];
+const BOOT = [
+  'play new --nodes 3 --seed 8',
+  'play until "leader and voters = 3 on all"',
+  'play run 2s',
+];
 const ALL = '--endpoints=127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';
 /** The leader of that run is etcd-1. */
 const LEADER = 'play until "leader = etcd-1"';
 
 const logged = (run: PlayedLines, line: keyof typeof LOG_LINES): number =>
   run.events.filter((e) => e.type === 'log' && e.line === LOG_LINES[line].id).length;
-const crashes = (run: PlayedLines): readonly string[] => run.events.flatMap((e) => (e.type === 'member-crashed' ? [e.reason] : []));
+const crashes = (run: PlayedLines): readonly string[] =>
+  run.events.flatMap((e) => (e.type === 'member-crashed' ? [e.reason] : []));
 
 describe('a full disk', () => {
   it('ends the member with the write that finds no space, in the words of etcd; freed and restarted it goes on', () => {
@@ -68,7 +73,10 @@ describe('a failing fsync', () => {
       'expect OK',
     );
     expect(run.failure).toBeUndefined();
-    expect(crashes(run)).toEqual([expect.stringMatching(/^sync wal\/.*: input\/output error$/), expect.stringMatching(/^sync wal/)]);
+    expect(crashes(run)).toEqual([
+      expect.stringMatching(/^sync wal\/.*: input\/output error$/),
+      expect.stringMatching(/^sync wal/),
+    ]);
   });
 });
 
@@ -87,7 +95,9 @@ describe('a torn write', () => {
       'expect-exit 0',
     );
     expect(run.failure).toBeUndefined();
-    const lines = run.events.flatMap((e) => (e.type === 'log' && [82, 83, 84].includes(e.line) ? [e.message] : []));
+    const lines = run.events.flatMap((e) =>
+      e.type === 'log' && [82, 83, 84].includes(e.line) ? [e.message] : [],
+    );
     expect(lines).toEqual(['repairing', 'repaired', 'repaired WAL']);
     expect(run.sim.core.slots[0]?.disk.tear).toBeUndefined();
   });
@@ -264,7 +274,8 @@ describe('a slow disk', () => {
     const begun = new Map<string, number>();
     const took: number[] = [];
     for (const e of run.events) {
-      if (e.type === 'save-submitted' && e.sync) begun.set(`${Math.floor(e.id / 2 ** 40)}/${e.op}`, e.at);
+      if (e.type === 'save-submitted' && e.sync)
+        begun.set(`${Math.floor(e.id / 2 ** 40)}/${e.op}`, e.at);
       if (e.type === 'disk-completed' && e.at > 2_600_000) took.push(e.at);
     }
     expect(took.length).toBeGreaterThan(100);

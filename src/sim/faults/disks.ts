@@ -19,31 +19,63 @@ const TORN_BYTES_MAX = 4096;
 /** A disk operation begins: it completes after its target's latency, after the ones before it. */
 export function scheduleSave(core: SimState, slot: SimMember, save: SaveRequest): void {
   const latency = drawLatency(slot.latency[save.target], slot.random);
-  const at = (slot.busyUntil[save.target] = Math.max(core.now, slot.busyUntil[save.target]) + latency);
-  core.agenda.add(at, { type: 'saved', member: slot.actor, incarnation: slot.incarnation, op: save.op, cause: save.event });
+  const at = (slot.busyUntil[save.target] =
+    Math.max(core.now, slot.busyUntil[save.target]) + latency);
+  core.agenda.add(at, {
+    type: 'saved',
+    member: slot.actor,
+    incarnation: slot.incarnation,
+    op: save.op,
+    cause: save.event,
+  });
 }
 
 /** Changes what is wrong with a member's disk, or damages what lies there. */
-export function changeDisk(core: SimState, slot: SimMember, settings: DiskSettings, cause: EventId): void {
-  const { walLatency, backendLatency, full, failFsync, tear, corrupt, corruptFile = 'wal' } = settings;
+export function changeDisk(
+  core: SimState,
+  slot: SimMember,
+  settings: DiskSettings,
+  cause: EventId,
+): void {
+  const {
+    walLatency,
+    backendLatency,
+    full,
+    failFsync,
+    tear,
+    corrupt,
+    corruptFile = 'wal',
+  } = settings;
   if (walLatency !== undefined) slot.latency.wal = walLatency;
   if (backendLatency !== undefined) slot.latency.backend = backendLatency;
   if (full !== undefined || failFsync !== undefined || corrupt !== undefined) settleFate(slot);
   if (full !== undefined || failFsync !== undefined) {
-    slot.disk = { ...slot.disk, full: full ?? slot.disk.full, failFsync: failFsync ?? slot.disk.failFsync };
+    slot.disk = {
+      ...slot.disk,
+      full: full ?? slot.disk.full,
+      failFsync: failFsync ?? slot.disk.failFsync,
+    };
     const faults = { full: slot.disk.full, failFsync: slot.disk.failFsync };
     slot.ops.push({ type: 'disk', damage: { type: 'faults', faults } });
   }
   if (tear !== undefined) slot.disk = { ...slot.disk, tear: tear === false ? undefined : tear };
   if (corrupt !== undefined) {
     const place: FlipPlace =
-      corrupt === 'random' ? { type: 'drawn', draw: slot.random.nextBelow(2 ** 31) } : { type: 'offset', offset: corrupt };
+      corrupt === 'random'
+        ? { type: 'drawn', draw: slot.random.nextBelow(2 ** 31) }
+        : { type: 'offset', offset: corrupt };
     // A snapshot may not be there, and a damaged one is only set aside: the member goes on from an older one or its
     // log.
     if (corruptFile.startsWith('wal')) slot.disk = { ...slot.disk, isCorrupt: true };
-    slot.ops.push({ type: 'disk', damage: { type: 'flip', folder: slot.config.folder, file: corruptFile, place } });
+    slot.ops.push({
+      type: 'disk',
+      damage: { type: 'flip', folder: slot.config.folder, file: corruptFile, place },
+    });
   }
-  core.events.emit('disk-changed', nowOf(core), cause, { member: slot.actor, setting: settingText(settings) });
+  core.events.emit('disk-changed', nowOf(core), cause, {
+    member: slot.actor,
+    setting: settingText(settings),
+  });
 }
 
 /** Tells the host of a process that ended by itself, before anything else is done with its disk. */
@@ -56,7 +88,10 @@ export function settleFate(slot: SimMember): void {
 export function lossOfPower(slot: SimMember): DiskOnExit {
   const { tear } = slot.disk;
   if (tear === undefined)
-    return { type: 'power-loss', keepBytes: slot.random.nextBelow(2) === 0 ? 0 : slot.random.nextBelow(TORN_BYTES_MAX) };
+    return {
+      type: 'power-loss',
+      keepBytes: slot.random.nextBelow(2) === 0 ? 0 : slot.random.nextBelow(TORN_BYTES_MAX),
+    };
   slot.disk = { ...slot.disk, tear: undefined };
   return { type: 'power-loss', keepBytes: tear };
 }

@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 
 import { playLines } from '#sim/testing/play-lines.ts';
 
-const BOOT = ['play new --nodes 3 --seed 8', 'play until "leader = etcd-1 and voters = 3 on all"', 'play run 1s'];
+const BOOT = [
+  'play new --nodes 3 --seed 8',
+  'play until "leader = etcd-1 and voters = 3 on all"',
+  'play run 1s',
+];
 
 describe('bandwidth', () => {
   it('makes each message wait for the one before it, and off ends it', () => {
@@ -18,29 +22,44 @@ describe('bandwidth', () => {
       'expect-exit 0',
     );
     expect(run.failure).toBeUndefined();
-    const sent = new Map(run.events.flatMap((e) => (e.type === 'message-sent' ? [[e.id, { at: e.at, bytes: e.bytes }] as const] : [])));
+    const sent = new Map(
+      run.events.flatMap((e) =>
+        e.type === 'message-sent' ? [[e.id, { at: e.at, bytes: e.bytes }] as const] : [],
+      ),
+    );
     const arrived = run.events.flatMap((e) =>
-      e.type === 'message-delivered' && e.from === 1 && e.to === 2 && e.at > 4_000_000 && e.at < 8_000_000
+      e.type === 'message-delivered' &&
+      e.from === 1 &&
+      e.to === 2 &&
+      e.at > 4_000_000 &&
+      e.at < 8_000_000
         ? [{ ...sent.get(e.cause), got: e.at }]
         : [],
     );
     expect(arrived.length).toBeGreaterThan(3);
-    for (const { at = 0, bytes = 0, got } of arrived) expect(got - at).toBeGreaterThanOrEqual((bytes / 100) * 1_000_000);
+    for (const { at = 0, bytes = 0, got } of arrived)
+      expect(got - at).toBeGreaterThanOrEqual((bytes / 100) * 1_000_000);
   });
 });
 
 describe('clocks', () => {
   it('a jump moves the time of day that a member tells and nothing that it times', () => {
-    const lines = (jump: string): ReturnType<typeof playLines> => playLines(...BOOT, jump, 'etcdctl put a 1', 'play run 3s');
+    const lines = (jump: string): ReturnType<typeof playLines> =>
+      playLines(...BOOT, jump, 'etcdctl put a 1', 'play run 3s');
     const jumped = lines('play clock etcd-2 --jump=-5s');
     const rated = lines('play clock etcd-2 --rate 1');
     expect(jumped.failure).toBeUndefined();
     expect(jumped.sim.core.slots[1]?.clock).toMatchObject({ rate: 1, offset: -5_000_000 });
-    const member = (run: ReturnType<typeof playLines>) => run.events.filter((e) => e.type === 'raft').map((e) => e.at);
+    const member = (run: ReturnType<typeof playLines>) =>
+      run.events.filter((e) => e.type === 'raft').map((e) => e.at);
     expect(member(jumped)).toEqual(member(rated));
   });
 
-  const V2 = ['play new --nodes 3 --seed 8 --enable-v2', 'play until "leader = etcd-1 and voters = 3 on all"', 'play run 1s'];
+  const V2 = [
+    'play new --nodes 3 --seed 8 --enable-v2',
+    'play until "leader = etcd-1 and voters = 3 on all"',
+    'play run 1s',
+  ];
   const KEY = 'http://127.0.0.1:2479/v2/keys/a';
 
   it("what the v2 API is to forget goes by the leader's time of day, what a lease holds by its monotonic clock", () => {
@@ -102,7 +121,12 @@ describe('clocks', () => {
   });
 
   it('refuses a line that says nothing', () => {
-    const run = playLines(...BOOT, 'play clock etcd-2', 'expect play clock needs --rate', 'expect-exit 2');
+    const run = playLines(
+      ...BOOT,
+      'play clock etcd-2',
+      'expect play clock needs --rate',
+      'expect-exit 2',
+    );
     expect(run.failure).toBeUndefined();
   });
 });
@@ -144,7 +168,12 @@ describe('election timers', () => {
   });
 
   it('a leader has none', () => {
-    const run = playLines(...BOOT, 'play timers align leader', 'expect etcd-1 has no election timer: it leads', 'expect-exit 1');
+    const run = playLines(
+      ...BOOT,
+      'play timers align leader',
+      'expect etcd-1 has no election timer: it leads',
+      'expect-exit 1',
+    );
     expect(run.failure).toBeUndefined();
   });
 });
@@ -196,13 +225,21 @@ describe('a client that retries blindly', () => {
     );
     expect(run.failure).toBeUndefined();
     expect(run.events.filter((e) => e.type === 'call-retried').length).toBeGreaterThan(0);
-    expect(run.events.filter((e) => e.type === 'call-ended' && e.process === 'buy')).toHaveLength(1);
+    expect(run.events.filter((e) => e.type === 'call-ended' && e.process === 'buy')).toHaveLength(
+      1,
+    );
   });
 });
 
 describe('a process that is asked to end', () => {
   it('hands its leadership over first, long before an election timeout', () => {
-    const run = playLines(...BOOT, 'play kill etcd-1 --term', 'play run 400ms', 'etcdctl put a 1 --endpoints=127.0.0.1:2479', 'expect OK');
+    const run = playLines(
+      ...BOOT,
+      'play kill etcd-1 --term',
+      'play run 400ms',
+      'etcdctl put a 1 --endpoints=127.0.0.1:2479',
+      'expect OK',
+    );
     expect(run.failure).toBeUndefined();
     const [first, ...others] = run.sim.core.slots;
     expect(first?.life).toBe('dead');

@@ -9,7 +9,13 @@ import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { lossOfPower, settleFate } from '#sim/faults/disks.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';
-import { databaseIn, memberTime, SOUND_DISK, wallOffset, type SimMember } from '#sim/state/sim-member.ts';
+import {
+  databaseIn,
+  memberTime,
+  SOUND_DISK,
+  wallOffset,
+  type SimMember,
+} from '#sim/state/sim-member.ts';
 import type { DiskOnExit } from '#sim/state/member-host.ts';
 import { refusePeers } from '#sim/network/peer-tls.ts';
 import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
@@ -19,7 +25,12 @@ import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
  * Starts a member's process on its disk, in this instant.
  * @param config with what holds for this start only
  */
-export function startMember(core: SimState, slot: SimMember, cause: EventId, config: MemberConfig = slot.config): void {
+export function startMember(
+  core: SimState,
+  slot: SimMember,
+  cause: EventId,
+  config: MemberConfig = slot.config,
+): void {
   settleFate(slot);
   slot.life = 'up';
   slot.crash = undefined;
@@ -27,7 +38,10 @@ export function startMember(core: SimState, slot: SimMember, cause: EventId, con
   slot.incarnation++;
   slot.startedAs = ++core.starts;
   core.routes.clear();
-  const event = core.events.emit('member-started', nowOf(core), cause, { member: slot.actor, incarnation: slot.incarnation });
+  const event = core.events.emit('member-started', nowOf(core), cause, {
+    member: slot.actor,
+    incarnation: slot.incarnation,
+  });
   const { versionAt: _versionAt, ...stored } = databaseIn(slot);
   slot.info = {
     actor: slot.actor,
@@ -46,12 +60,22 @@ export function startMember(core: SimState, slot: SimMember, cause: EventId, con
  * What the first of a member's peers that can be reached says of the cluster; etcd asks them in the order of their
  * URLs.
  */
-function remoteOf(core: SimState, slot: SimMember, { initialCluster, name }: MemberConfig): RemoteCluster | undefined {
-  const urls = initialCluster.flatMap((member) => (member.name === name ? [] : member.peerUrls)).toSorted();
+function remoteOf(
+  core: SimState,
+  slot: SimMember,
+  { initialCluster, name }: MemberConfig,
+): RemoteCluster | undefined {
+  const urls = initialCluster
+    .flatMap((member) => (member.name === name ? [] : member.peerUrls))
+    .toSorted();
   for (const url of urls) {
     const peer = core.slots[routeTo(core, url) - 1];
-    if (peer === undefined || peer === slot || peer.life !== 'up' || peer.cluster === undefined) continue;
-    if (core.links.isBlocked(core.links.get(slot.actor, peer.actor)) || core.links.isBlocked(core.links.get(peer.actor, slot.actor)))
+    if (peer === undefined || peer === slot || peer.life !== 'up' || peer.cluster === undefined)
+      continue;
+    if (
+      core.links.isBlocked(core.links.get(slot.actor, peer.actor)) ||
+      core.links.isBlocked(core.links.get(peer.actor, slot.actor))
+    )
       continue;
     if (refusePeers(core, slot, peer) !== undefined) continue;
     if (peer.cluster.members.length > 0) return peer.cluster;
@@ -60,16 +84,34 @@ function remoteOf(core: SimState, slot: SimMember, { initialCluster, name }: Mem
 }
 
 /** Ends a member's process; its connections break. */
-export function killMember(core: SimState, slot: SimMember, powerLoss: boolean, cause: EventId): void {
+export function killMember(
+  core: SimState,
+  slot: SimMember,
+  powerLoss: boolean,
+  cause: EventId,
+): void {
   const disk: DiskOnExit = powerLoss ? lossOfPower(slot) : { type: 'keep' };
-  const event = core.events.emit('member-killed', nowOf(core), cause, { member: slot.actor, powerLoss });
+  const event = core.events.emit('member-killed', nowOf(core), cause, {
+    member: slot.actor,
+    powerLoss,
+  });
   slot.ops.push({ type: 'kill', disk });
   endMember(core, slot, 'dead', event);
 }
 
 /** A member's process is to die when it next comes to a point. */
-export function armMember(core: SimState, slot: SimMember, point: CrashPoint, powerLoss: boolean, cause: EventId): void {
-  const event = core.events.emit('crash-point-armed', nowOf(core), cause, { member: slot.actor, point, powerLoss });
+export function armMember(
+  core: SimState,
+  slot: SimMember,
+  point: CrashPoint,
+  powerLoss: boolean,
+  cause: EventId,
+): void {
+  const event = core.events.emit('crash-point-armed', nowOf(core), cause, {
+    member: slot.actor,
+    point,
+    powerLoss,
+  });
   slot.armed = { point, powerLoss };
   slot.inbox.push({ type: 'arm', point, cause: event });
 }
@@ -77,7 +119,11 @@ export function armMember(core: SimState, slot: SimMember, point: CrashPoint, po
 /** Takes that back. */
 export function disarmMember(core: SimState, slot: SimMember, cause: EventId): void {
   if (slot.armed === undefined) return;
-  const event = core.events.emit('crash-point-armed', nowOf(core), cause, { member: slot.actor, point: '', powerLoss: false });
+  const event = core.events.emit('crash-point-armed', nowOf(core), cause, {
+    member: slot.actor,
+    point: '',
+    powerLoss: false,
+  });
   slot.armed = undefined;
   slot.inbox.push({ type: 'arm', point: '', cause: event });
 }
@@ -103,22 +149,46 @@ export function haltMember(core: SimState, slot: SimMember, halt: Halt): void {
   if (type === 'terminated') {
     // It ended as it was asked to: nothing is wrong with it, and it counts as one that was killed.
     slot.fate = { type: 'keep' };
-    endMember(core, slot, 'dead', core.events.emit('member-killed', at, from, { member: slot.actor, powerLoss: false }));
+    endMember(
+      core,
+      slot,
+      'dead',
+      core.events.emit('member-killed', at, from, { member: slot.actor, powerLoss: false }),
+    );
     return;
   }
   slot.crash = reason;
   slot.ended = type;
   slot.fate = { type: 'keep' };
   if (type === 'removed') {
-    endMember(core, slot, 'dead', core.events.emit('member-stopped', at, from, { member: slot.actor, reason }));
+    endMember(
+      core,
+      slot,
+      'dead',
+      core.events.emit('member-stopped', at, from, { member: slot.actor, reason }),
+    );
   } else if (type === 'crash-point' && armed !== undefined) {
-    const event = core.events.emit('crash-point-reached', at, from, { member: slot.actor, ...armed });
+    const event = core.events.emit('crash-point-reached', at, from, {
+      member: slot.actor,
+      ...armed,
+    });
     if (armed.powerLoss) slot.fate = lossOfPower(slot);
     endMember(core, slot, 'dead', event);
-  } else endMember(core, slot, 'crashed', core.events.emit('member-crashed', at, from, { member: slot.actor, reason }));
+  } else
+    endMember(
+      core,
+      slot,
+      'crashed',
+      core.events.emit('member-crashed', at, from, { member: slot.actor, reason }),
+    );
 }
 
-function endMember(core: SimState, slot: SimMember, life: 'dead' | 'crashed', cause: EventId): void {
+function endMember(
+  core: SimState,
+  slot: SimMember,
+  life: 'dead' | 'crashed',
+  cause: EventId,
+): void {
   slot.life = life;
   slot.wakeAt = undefined;
   slot.armed = undefined;
@@ -128,7 +198,11 @@ function endMember(core: SimState, slot: SimMember, life: 'dead' | 'crashed', ca
   loseInbound(core, slot.actor);
   for (const client of core.clients.values()) {
     for (const call of client.calls.values()) {
-      if (call.member === slot.actor && call.state === 'open' && call.incarnation === slot.incarnation)
+      if (
+        call.member === slot.actor &&
+        call.state === 'open' &&
+        call.incarnation === slot.incarnation
+      )
         sendBreak(core, slot.actor, client.actor, call.call, 'broken', cause);
     }
   }
@@ -164,7 +238,12 @@ export function thawClient(core: SimState, client: ClientActor, cause: EventId):
 }
 
 /** The member's election timer fires in this instant; or, to step down, a leader's that has heard from nobody. */
-export function forceTimeout(core: SimState, slot: SimMember, stepDown: boolean, cause: EventId): void {
+export function forceTimeout(
+  core: SimState,
+  slot: SimMember,
+  stepDown: boolean,
+  cause: EventId,
+): void {
   const event = core.events.emit('timeout-forced', nowOf(core), cause, { member: slot.actor });
   slot.inbox.push({ type: 'election-timeout', cause: event, ...(stepDown ? { stepDown } : {}) });
 }
@@ -173,11 +252,19 @@ export function forceTimeout(core: SimState, slot: SimMember, stepDown: boolean,
  * Election timers begin anew: to fire together, or as far apart as the timeout allows, in the order of the members'
  * numbers.
  */
-export function setTimers(core: SimState, slots: readonly SimMember[], mode: 'align' | 'spread', cause: EventId): void {
+export function setTimers(
+  core: SimState,
+  slots: readonly SimMember[],
+  mode: 'align' | 'spread',
+  cause: EventId,
+): void {
   for (const [i, slot] of slots.entries()) {
     const { electionMicros, heartbeatMicros } = slot.config;
     const least = Math.round(electionMicros / heartbeatMicros);
-    const ticks = mode === 'align' || slots.length < 2 ? least : least + Math.floor((i * (least - 1)) / (slots.length - 1));
+    const ticks =
+      mode === 'align' || slots.length < 2
+        ? least
+        : least + Math.floor((i * (least - 1)) / (slots.length - 1));
     const event = core.events.emit('timer-set', nowOf(core), cause, { member: slot.actor, ticks });
     slot.inbox.push({ type: 'election-timer', ticks, cause: event });
   }

@@ -18,7 +18,8 @@ export function planFile(core: SimState, command: FileCommand): Plan {
     type: 'ok',
     value: (cause) => {
       const answer = doRequest(core, request);
-      if (answer.type === 'error') core.listener.refused?.(nowOf(core), `${command.path}: ${answer.message}`);
+      if (answer.type === 'error')
+        core.listener.refused?.(nowOf(core), `${command.path}: ${answer.message}`);
       else
         core.events.emit('file-changed', nowOf(core), cause, {
           process: '',
@@ -36,7 +37,9 @@ function requestOf({ action, path, text, base64 }: FileCommand): PlainFileReques
     case 'write':
     case 'append': {
       const data = dataOf(text, base64);
-      return data === undefined ? `${path}: no base64` : { type: 'write', path, data, append: action === 'append' };
+      return data === undefined
+        ? `${path}: no base64`
+        : { type: 'write', path, data, append: action === 'append' };
     }
     case 'remove':
       return { type: 'remove', path, recursive: true };

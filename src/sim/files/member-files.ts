@@ -33,14 +33,18 @@ export function memberPath(
   for (const slot of core.slots) {
     for (const directory of ownDirectories(slot)) {
       if (path === directory) return { slot, directory, within: '' };
-      if (`${path}/`.startsWith(`${directory}/${MEMBER_FOLDER}/`)) return { slot, directory, within: path.slice(directory.length + 1) };
+      if (`${path}/`.startsWith(`${directory}/${MEMBER_FOLDER}/`))
+        return { slot, directory, within: path.slice(directory.length + 1) };
     }
   }
   return undefined;
 }
 
 /** The data directories whose `member` goes where a path goes: it is that folder, or lies above it. */
-export function directoriesUnder(core: SimState, path: string): readonly { readonly slot: SimMember; readonly directory: string }[] {
+export function directoriesUnder(
+  core: SimState,
+  path: string,
+): readonly { readonly slot: SimMember; readonly directory: string }[] {
   return core.slots.flatMap((slot) =>
     ownDirectories(slot)
       .filter((directory) => `${directory}/${MEMBER_FOLDER}/`.startsWith(`${path}/`))
@@ -51,7 +55,10 @@ export function directoriesUnder(core: SimState, path: string): readonly { reado
 /** The data directory that a path lies in directly, if the machine has no folder for it yet. */
 export function missingFolder(core: SimState, path: string): string | undefined {
   const folder = resolvePath('..', path);
-  return memberPath(core, folder)?.within === '' && core.files.do({ type: 'list', path: folder }).type === 'error' ? folder : undefined;
+  return memberPath(core, folder)?.within === '' &&
+    core.files.do({ type: 'list', path: folder }).type === 'error'
+    ? folder
+    : undefined;
 }
 
 /** Absolute paths of directories that hold data, and of the one that its process has. */
@@ -68,10 +75,15 @@ export const DATABASE = `${MEMBER_FOLDER}/snap/db`;
  */
 export function readForProgram(core: SimState, path: string): FileAnswer {
   if (memberPath(core, path)?.within !== DATABASE) return core.files.do({ type: 'read', path });
-  return { type: 'error', code: 'EINVAL', message: 'its member has it open: look at a copy, which cp makes' };
+  return {
+    type: 'error',
+    code: 'EINVAL',
+    message: 'its member has it open: look at a copy, which cp makes',
+  };
 }
 
-export const isMemberPath = (core: SimState, path: string): boolean => memberPath(core, path) !== undefined;
+export const isMemberPath = (core: SimState, path: string): boolean =>
+  memberPath(core, path) !== undefined;
 
 /** One file of a data directory, by its name on a member's disk. */
 export interface DirectoryFile {

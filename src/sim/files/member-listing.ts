@@ -1,6 +1,11 @@
 /** What `ls` shows of members' data directories. */
 
-import { fileFailure, resolvePath, type FileAnswer, type FolderEntry } from '#terminal/file-request.ts';
+import {
+  fileFailure,
+  resolvePath,
+  type FileAnswer,
+  type FolderEntry,
+} from '#terminal/file-request.ts';
 import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
 import { MEMBER_FOLDER, ownDirectories } from '#sim/files/member-files.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
@@ -19,7 +24,11 @@ export function listWithin(within: string, onDisk: DiskAnswer['files']): FileAns
   const files = onDisk.map((f) => ({ path: `${MEMBER_FOLDER}/${f.name}`, bytes: f.bytes }));
   const exact = files.find((f) => f.path === within);
   if (exact !== undefined) {
-    const entry = { name: exact.path.slice(exact.path.lastIndexOf('/') + 1), folder: false, bytes: exact.bytes };
+    const entry = {
+      name: exact.path.slice(exact.path.lastIndexOf('/') + 1),
+      folder: false,
+      bytes: exact.bytes,
+    };
     return { type: 'names', folder: false, entries: [entry] };
   }
   const prefix = within === '' ? '' : `${within}/`;
@@ -30,5 +39,9 @@ export function listWithin(within: string, onDisk: DiskAnswer['files']): FileAns
     entries.set(name, { name, folder: deeper.length > 0, bytes: deeper.length > 0 ? 0 : bytes });
   }
   if (entries.size === 0) return fileFailure('ENOENT');
-  return { type: 'names', folder: true, entries: [...entries.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)) };
+  return {
+    type: 'names',
+    folder: true,
+    entries: [...entries.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+  };
 }

@@ -15,7 +15,8 @@ export function movableOwner(core: SimState, { path, to }: Move): SimMember | un
   const place = memberPath(core, path);
   if (place?.within !== '' || isRunning(place.slot) || isMemberPath(core, to)) return undefined;
   const above = core.files.do({ type: 'list', path: resolvePath('..', to) });
-  const hasFolder = resolvePath('..', to) === resolvePath('..', path) || (above.type === 'names' && above.folder);
+  const hasFolder =
+    resolvePath('..', to) === resolvePath('..', path) || (above.type === 'names' && above.folder);
   const isTaken =
     core.files.do({ type: 'list', path: to }).type === 'names' ||
     core.slots.some((slot) => slot !== place.slot && slot.directories.includes(to));

@@ -1,11 +1,24 @@
 /** What programs do with the machine's files. */
 
-import { fileFailure, HOME, resolvePath, type FileAnswer, type PlainFileRequest } from '#terminal/file-request.ts';
+import {
+  fileFailure,
+  HOME,
+  resolvePath,
+  type FileAnswer,
+  type PlainFileRequest,
+} from '#terminal/file-request.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
-import { directoriesUnder, folderOf, isMemberPath, memberPath, missingFolder, readForProgram } from '#sim/files/member-files.ts';
+import {
+  directoriesUnder,
+  folderOf,
+  isMemberPath,
+  memberPath,
+  missingFolder,
+  readForProgram,
+} from '#sim/files/member-files.ts';
 import { snapshotAnswer } from '#sim/files/snapshot-requests.ts';
 import { isRunning, nowOf, type SimState } from '#sim/state/sim-state.ts';
 import { storageAnswer } from '#sim/files/storage-version.ts';
@@ -22,7 +35,8 @@ export const absolute = (request: PlainFileRequest, cwd: string): PlainFileReque
 export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer {
   if (request.type === 'read') return readForProgram(core, request.path);
   if (request.type === 'list') return listForProgram(core, request.path);
-  if (request.type === 'remove' && isRemovable(core, request)) return removeDirectories(core, request.path);
+  if (request.type === 'remove' && isRemovable(core, request))
+    return removeDirectories(core, request.path);
   if (request.type === 'rename' && moveDirectory(core, request)) return { type: 'done' };
   if (touchesMember(core, request)) return fileFailure('EROFS');
   const folder = missingFolder(core, request.type === 'rename' ? request.to : request.path);
@@ -33,25 +47,45 @@ export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer
 /** Of a member's files a program sees only that there is a database. */
 function listForProgram(core: SimState, path: string): FileAnswer {
   const place = memberPath(core, path);
-  return place === undefined ? core.files.do({ type: 'list', path }) : listWithin(place.within, [{ name: 'snap/db', bytes: 0 }]);
+  return place === undefined
+    ? core.files.do({ type: 'list', path })
+    : listWithin(place.within, [{ name: 'snap/db', bytes: 0 }]);
 }
 
 /** Whether a change is one of a member's files. */
 export function touchesMember(core: SimState, request: PlainFileRequest): boolean {
-  if (request.type === 'mkdir' && request.parents && memberPath(core, request.path)?.within === '') return false;
-  if (isMemberPath(core, request.path) || (request.type === 'rename' && isMemberPath(core, request.to))) return true;
-  return (request.type === 'rename' || request.type === 'remove') && directoriesUnder(core, request.path).length > 0;
+  if (request.type === 'mkdir' && request.parents && memberPath(core, request.path)?.within === '')
+    return false;
+  if (
+    isMemberPath(core, request.path) ||
+    (request.type === 'rename' && isMemberPath(core, request.to))
+  )
+    return true;
+  return (
+    (request.type === 'rename' || request.type === 'remove') &&
+    directoriesUnder(core, request.path).length > 0
+  );
 }
 
 /** Whether it is `rm -r` of whole data directories, of members that do not run. */
-export function isRemovable(core: SimState, request: Extract<PlainFileRequest, { readonly type: 'remove' }>): boolean {
+export function isRemovable(
+  core: SimState,
+  request: Extract<PlainFileRequest, { readonly type: 'remove' }>,
+): boolean {
   const found = request.recursive ? directoriesUnder(core, request.path) : [];
-  return found.length > 0 && !found.some(({ slot }) => isRunning(slot)) && core.files.wouldRefuse(request)?.code !== 'EROFS';
+  return (
+    found.length > 0 &&
+    !found.some(({ slot }) => isRunning(slot)) &&
+    core.files.wouldRefuse(request)?.code !== 'EROFS'
+  );
 }
 
 function removeDirectories(core: SimState, path: string): FileAnswer {
   for (const { slot, directory } of directoriesUnder(core, path)) {
-    slot.ops.push({ type: 'kill', disk: { type: 'keep' } }, { type: 'files', folder: folderOf(slot, directory), files: [] });
+    slot.ops.push(
+      { type: 'kill', disk: { type: 'keep' } },
+      { type: 'files', folder: folderOf(slot, directory), files: [] },
+    );
     slot.begun = slot.begun.filter((other) => other !== directory);
     core.files.do({ type: 'mkdir', path: directory, parents: true }); // it stays if only `member` goes
   }
@@ -71,16 +105,30 @@ export function doFile(
   if (effect.request.type === 'restore') {
     const restored = restoreDirectory(core, effect.request, cwd);
     if (restored.type === 'restored') {
-      const fields = { process: process.name, what: 'restore', path: resolvePath(effect.request.dataDir, cwd), bytes: 0 };
+      const fields = {
+        process: process.name,
+        what: 'restore',
+        path: resolvePath(effect.request.dataDir, cwd),
+        bytes: 0,
+      };
       client.events.emit('file-changed', nowOf(core), cause, fields);
     }
-    client.between.push({ process: process.name, event: { type: 'file', file: effect.file, answer: restored }, cause });
+    client.between.push({
+      process: process.name,
+      event: { type: 'file', file: effect.file, answer: restored },
+      cause,
+    });
     return;
   }
   if (effect.request.type === 'snapshot-status' || effect.request.type === 'storage-version') {
     const asked = { ...effect.request, path: resolvePath(effect.request.path, cwd) };
-    const status = asked.type === 'snapshot-status' ? snapshotAnswer(core, asked) : storageAnswer(core, asked);
-    client.between.push({ process: process.name, event: { type: 'file', file: effect.file, answer: status }, cause });
+    const status =
+      asked.type === 'snapshot-status' ? snapshotAnswer(core, asked) : storageAnswer(core, asked);
+    client.between.push({
+      process: process.name,
+      event: { type: 'file', file: effect.file, answer: status },
+      cause,
+    });
     return;
   }
   const request = absolute(effect.request, cwd);
@@ -92,5 +140,9 @@ export function doFile(
       path: request.path,
       bytes: request.type === 'write' ? request.data.length : 0,
     });
-  client.between.push({ process: process.name, event: { type: 'file', file: effect.file, answer }, cause });
+  client.between.push({
+    process: process.name,
+    event: { type: 'file', file: effect.file, answer },
+    cause,
+  });
 }

@@ -34,7 +34,10 @@ const request = (n: number, more: Partial<RestoreRequest> = {}): RestoreRequest 
   dataDir: `new-${n}.etcd`,
   name: `etcd-${n}`,
   peerUrls: [`http://127.0.0.1:${2280 + 100 * n}`],
-  initialCluster: [1, 2, 3].map((i) => ({ name: `etcd-${i}`, peerUrls: [`http://127.0.0.1:${2280 + 100 * i}`] })),
+  initialCluster: [1, 2, 3].map((i) => ({
+    name: `etcd-${i}`,
+    peerUrls: [`http://127.0.0.1:${2280 + 100 * i}`],
+  })),
   initialClusterToken: 'after-the-loss',
   skipHashCheck: false,
   bumpRevision: 0,
@@ -45,7 +48,8 @@ const request = (n: number, more: Partial<RestoreRequest> = {}): RestoreRequest 
 describe('etcdutl snapshot restore, as the machine does it', () => {
   it("leaves a data directory among the files, which is the member's as soon as a process starts on it", () => {
     const { sim, host, core } = begin();
-    for (const n of [1, 2, 3]) expect(restoreDirectory(core, request(n), HOME)).toMatchObject({ type: 'restored' });
+    for (const n of [1, 2, 3])
+      expect(restoreDirectory(core, request(n), HOME)).toMatchObject({ type: 'restored' });
     expect(core.files.do({ type: 'list', path: `${HOME}/new-1.etcd/member/snap` })).toMatchObject({
       entries: [{ name: '0000000000000001-0000000000000003.snap' }, { name: 'db' }],
     });
@@ -53,7 +57,10 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
     for (const n of [1, 2, 3]) {
       const { name, peerUrls, initialCluster, initialClusterToken, dataDir } = request(n);
       const clientUrls = [`http://127.0.0.1:${2279 + 100 * n}`];
-      sim.submit({ type: 'launch', flags: { name, peerUrls, clientUrls, initialCluster, initialClusterToken, dataDir } });
+      sim.submit({
+        type: 'launch',
+        flags: { name, peerUrls, clientUrls, initialCluster, initialClusterToken, dataDir },
+      });
     }
     advanceTo(sim, host, simTime(8_000_000));
     expect(core.files.do({ type: 'list', path: `${HOME}/new-1.etcd` }).type).toBe('error');
@@ -69,7 +76,11 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
     });
     // And a checkpoint holds all of it.
     const again = createEtcdHost();
-    const copy = restoreCheckpoint({ spec: sim.spec(), programs: PROGRAMS }, takeCheckpoint(sim, host), again);
+    const copy = restoreCheckpoint(
+      { spec: sim.spec(), programs: PROGRAMS },
+      takeCheckpoint(sim, host),
+      again,
+    );
     advanceTo(copy, again, simTime(10_000_000));
     advanceTo(sim, host, simTime(10_000_000));
     expect(copy.traceHash()).toEqual(sim.traceHash());
@@ -78,28 +89,48 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
   it("may take the place of a member's data directory that was removed", () => {
     const { sim, host, core } = begin();
     const path = `${HOME}/etcd-1.etcd`;
-    expect(doRequest(core, { type: 'remove', path, recursive: true })).toMatchObject({ type: 'error', code: 'EROFS' });
+    expect(doRequest(core, { type: 'remove', path, recursive: true })).toMatchObject({
+      type: 'error',
+      code: 'EROFS',
+    });
     sim.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
     advanceTo(sim, host, simTime(3_100_000));
     expect(doRequest(core, { type: 'remove', path, recursive: true })).toEqual({ type: 'done' });
     const alone = { initialCluster: [{ name: 'etcd-1', peerUrls: ['http://127.0.0.1:2380'] }] };
-    expect(restoreDirectory(core, request(1, { dataDir: 'r.etcd', ...alone }), HOME)).toMatchObject({ type: 'restored' });
-    expect(doRequest(core, { type: 'rename', path: `${HOME}/r.etcd`, to: path })).toEqual({ type: 'done' });
+    expect(restoreDirectory(core, request(1, { dataDir: 'r.etcd', ...alone }), HOME)).toMatchObject(
+      { type: 'restored' },
+    );
+    expect(doRequest(core, { type: 'rename', path: `${HOME}/r.etcd`, to: path })).toEqual({
+      type: 'done',
+    });
     sim.submit({ type: 'restart', nodes: ['etcd-1'] });
     advanceTo(sim, host, simTime(8_000_000));
-    expect(core.slots[0]?.cluster?.members.map((m) => m.peerUrls)).toEqual([['http://127.0.0.1:2380']]);
+    expect(core.slots[0]?.cluster?.members.map((m) => m.peerUrls)).toEqual([
+      ['http://127.0.0.1:2380'],
+    ]);
     expect(core.slots[0]?.status?.role).toBe('leader');
   });
 
   it.each([
     ['a snapshot that is not there', { snapshot: 'none' }, 'open none: no such file or directory'],
-    ['a name that is not in the cluster', { name: 'zz' }, 'couldn\'t find local name "zz" in the initial cluster configuration'],
-    ['a data directory of a member', { dataDir: 'etcd-2.etcd' }, 'data-dir "etcd-2.etcd" not empty or could not be read'],
+    [
+      'a name that is not in the cluster',
+      { name: 'zz' },
+      'couldn\'t find local name "zz" in the initial cluster configuration',
+    ],
+    [
+      'a data directory of a member',
+      { dataDir: 'etcd-2.etcd' },
+      'data-dir "etcd-2.etcd" not empty or could not be read',
+    ],
     ['a folder as a snapshot', { snapshot: '/tmp' }, 'open /tmp: is a directory'],
   ] as const)('refuses %s, and changes nothing', (_, more, message) => {
     const { core } = begin();
     const before = core.files.save();
-    expect(restoreDirectory(core, request(1, more), HOME)).toMatchObject({ type: 'refused', message });
+    expect(restoreDirectory(core, request(1, more), HOME)).toMatchObject({
+      type: 'refused',
+      message,
+    });
     expect(core.files.save()).toEqual(before);
   });
 });

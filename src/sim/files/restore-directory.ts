@@ -12,18 +12,34 @@ import { isMemberPath, MEMBER_FOLDER, readForProgram } from '#sim/files/member-f
 import { memberConfig } from '#sim/run/options.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-const failed = (message: string, isBegun = false): RestoreAnswer => ({ type: 'refused', message, isBegun });
+const failed = (message: string, isBegun = false): RestoreAnswer => ({
+  type: 'refused',
+  message,
+  isBegun,
+});
 
 /** Does a restore, or says why it cannot be done; then nothing has changed. @param cwd where relative paths begin */
-export function restoreDirectory(core: SimState, request: RestoreRequest, cwd: string): RestoreAnswer {
+export function restoreDirectory(
+  core: SimState,
+  request: RestoreRequest,
+  cwd: string,
+): RestoreAnswer {
   const { name, peerUrls, initialCluster, initialClusterToken } = request;
-  const place = { name, peerUrls, clientUrls: [], initialCluster, initialClusterToken, initialClusterState: 'new' as const };
+  const place = {
+    name,
+    peerUrls,
+    clientUrls: [],
+    initialCluster,
+    initialClusterToken,
+    initialClusterState: 'new' as const,
+  };
   const config = memberConfig(core.seed, { ...core.options, profile: newestRelease(core) }, place);
   const refusal = refuseRestore(config);
   if (refusal !== undefined) return failed(refusal);
   const folder = resolvePath(request.dataDir, cwd);
   const there = core.files.do({ type: 'list', path: folder });
-  const isEmpty = there.type === 'names' && there.entries.length === 0 && core.options.profile !== '3.4.23';
+  const isEmpty =
+    there.type === 'names' && there.entries.length === 0 && core.options.profile !== '3.4.23';
   if (isMemberPath(core, folder) || (there.type !== 'error' && !isEmpty))
     return failed(
       core.options.profile === '3.4.23'
@@ -31,7 +47,8 @@ export function restoreDirectory(core: SimState, request: RestoreRequest, cwd: s
         : `data-dir "${request.dataDir}" not empty or could not be read`,
     );
   const snapshot = readForProgram(core, resolvePath(request.snapshot, cwd));
-  if (snapshot.type === 'error') return failed(`open ${request.snapshot}: ${snapshot.message}`, true);
+  if (snapshot.type === 'error')
+    return failed(`open ${request.snapshot}: ${snapshot.message}`, true);
   if (snapshot.type !== 'data') return failed(`open ${request.snapshot}: is a directory`, true);
   const restored = restoreSnapshot(snapshot.data, config, request);
   if (restored.type === 'error') {
@@ -39,13 +56,24 @@ export function restoreDirectory(core: SimState, request: RestoreRequest, cwd: s
     writeAll(core, `${folder}/${MEMBER_FOLDER}`, [{ name: 'snap/db', bytes: snapshot.data }]);
     return failed(restored.message, true);
   }
-  const problem = writeAll(core, `${folder}/${MEMBER_FOLDER}`, [...restored.files, { name: 'snap/db', bytes: restored.database }]);
+  const problem = writeAll(core, `${folder}/${MEMBER_FOLDER}`, [
+    ...restored.files,
+    { name: 'snap/db', bytes: restored.database },
+  ]);
   if (problem !== undefined) {
     core.files.do({ type: 'remove', path: folder, recursive: true });
     return failed(problem, true);
   }
-  const members = restored.members.map((member) => ({ id: formatId(member.id), peerUrls: member.peerUrls }));
-  return { type: 'restored', clusterId: formatId(restored.clusterId), members, revision: restored.revision };
+  const members = restored.members.map((member) => ({
+    id: formatId(member.id),
+    peerUrls: member.peerUrls,
+  }));
+  return {
+    type: 'restored',
+    clusterId: formatId(restored.clusterId),
+    members,
+    revision: restored.revision,
+  };
 }
 
 function writeAll(
@@ -55,8 +83,15 @@ function writeAll(
 ): string | undefined {
   for (const { name, bytes } of files) {
     const path = `${folder}/${name}`;
-    const made = core.files.do({ type: 'mkdir', path: path.slice(0, path.lastIndexOf('/')), parents: true });
-    const written = made.type === 'error' ? made : core.files.do({ type: 'write', path, data: bytes, append: false }, core.now);
+    const made = core.files.do({
+      type: 'mkdir',
+      path: path.slice(0, path.lastIndexOf('/')),
+      parents: true,
+    });
+    const written =
+      made.type === 'error'
+        ? made
+        : core.files.do({ type: 'write', path, data: bytes, append: false }, core.now);
     if (written.type === 'error') return `write ${path}: ${written.message}`;
   }
   return undefined;

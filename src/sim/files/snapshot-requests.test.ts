@@ -37,7 +37,15 @@ class Session {
 
   run(...argv: readonly string[]): { readonly stdout: string; readonly stderr: string } {
     const process = `p${++this.#count}`;
-    const started = this.#sim.submit({ type: 'start', process, client: 'c', argv, env: {}, stdin: '', columns: 0 });
+    const started = this.#sim.submit({
+      type: 'start',
+      process,
+      client: 'c',
+      argv,
+      env: {},
+      stdin: '',
+      columns: 0,
+    });
     expect(started.type).not.toBe('error');
     this.#play(1000);
     return this.#said.get(process) ?? { stdout: '', stderr: '' };
@@ -48,16 +56,21 @@ describe('snapshots as files of the machine', () => {
   it('are saved, looked at and restored; the same keys give the same hash', () => {
     const s = new Session();
     s.run('etcdctl', 'put', 'foo', 'bar');
-    expect(s.run('etcdctl', 'snapshot', 'save', 'f.db')).toEqual({ stdout: 'Snapshot saved at f.db\n', stderr: '' });
+    expect(s.run('etcdctl', 'snapshot', 'save', 'f.db')).toEqual({
+      stdout: 'Snapshot saved at f.db\n',
+      stderr: '',
+    });
     const status = s.run('etcdctl', 'snapshot', 'status', 'f.db').stdout;
     // The figures of 3.4.23: one revision, five pairs in all buckets, five pages.
     expect(status).toMatch(/^[0-9a-f]{1,8}, 2, 5, 20 kB\n$/);
     s.run('etcdctl', 'snapshot', 'save', 'g.db');
     expect(s.run('etcdutl', 'snapshot', 'status', 'g.db').stdout).toBe(status);
-    expect(s.run('etcdutl', 'snapshot', 'restore', 'f.db', '--data-dir', 'restored').stderr).toMatch(
-      /restoring snapshot.*\n.*Trimming.*\n.*added member.*\n.*restored snapshot.*\n$/,
+    expect(
+      s.run('etcdutl', 'snapshot', 'restore', 'f.db', '--data-dir', 'restored').stderr,
+    ).toMatch(/restoring snapshot.*\n.*Trimming.*\n.*added member.*\n.*restored snapshot.*\n$/);
+    expect(s.run('etcdctl', 'snapshot', 'restore', 'f.db', '--data-dir', 'restored').stderr).toBe(
+      'Error: data-dir "restored" exists\n',
     );
-    expect(s.run('etcdctl', 'snapshot', 'restore', 'f.db', '--data-dir', 'restored').stderr).toBe('Error: data-dir "restored" exists\n');
     expect(s.run('ls', 'restored/member').stdout).toContain('wal');
     s.run('etcdctl', 'put', 'foo', 'other');
     s.run('etcdctl', 'snapshot', 'save', 'f.db');
@@ -68,8 +81,12 @@ describe('snapshots as files of the machine', () => {
     const s = new Session();
     s.run('sh', '-c', 'echo hello > bad');
     expect(s.run('etcdctl', 'snapshot', 'status', 'bad').stderr).toBe('Error: invalid database\n');
-    expect(s.run('etcdctl', 'snapshot', 'status', 'nope').stderr).toBe('Error: stat nope: no such file or directory\n');
-    expect(s.run('etcdctl', 'snapshot', 'restore', 'nope', '--data-dir', 'x').stderr).toBe('Error: open nope: no such file or directory\n');
+    expect(s.run('etcdctl', 'snapshot', 'status', 'nope').stderr).toBe(
+      'Error: stat nope: no such file or directory\n',
+    );
+    expect(s.run('etcdctl', 'snapshot', 'restore', 'nope', '--data-dir', 'x').stderr).toBe(
+      'Error: open nope: no such file or directory\n',
+    );
     expect(s.run('etcdctl', 'snapshot', 'save', 'no/f.db').stderr).toBe(
       'Error: could not open no/f.db.part (open no/f.db.part: no such file or directory)\n',
     );

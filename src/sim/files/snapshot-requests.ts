@@ -7,7 +7,10 @@ import { newestRelease } from '#sim/state/releases.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
 /** What a snapshot holds. Errors in etcd's words, which lack the file's name. */
-export function snapshotAnswer(core: SimState, { path, at = 0 }: SnapshotStatusRequest): FileAnswer {
+export function snapshotAnswer(
+  core: SimState,
+  { path, at = 0 }: SnapshotStatusRequest,
+): FileAnswer {
   const file = readForProgram(core, path);
   const first = core.slots[0]?.config;
   const config = first === undefined ? undefined : { ...first, profile: newestRelease(core) };

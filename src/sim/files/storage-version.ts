@@ -13,20 +13,25 @@ import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 const invalid = (message: string): FileAnswer => ({ type: 'error', code: 'EINVAL', message });
 
 /** The path is absolute. */
-export function storageAnswer(core: SimState, { path, set }: Omit<StorageRequest, 'type'>): FileAnswer {
+export function storageAnswer(
+  core: SimState,
+  { path, set }: Omit<StorageRequest, 'type'>,
+): FileAnswer {
   const place = memberPath(core, path);
   if (place === undefined) return ofRestored(core, `${path}/${DATABASE}`, set);
   const { slot, within } = place;
   if (within !== '') return fileFailure('ENOENT');
   // Deviation: etcdutl waits for the lock of the file.
-  if (isRunning(slot) && directoryOf(slot) === path) return invalid(`${slot.name} has its database open: play kill ${slot.name} first`);
+  if (isRunning(slot) && directoryOf(slot) === path)
+    return invalid(`${slot.name} has its database open: play kill ${slot.name} first`);
   const stored = databaseIn(slot, path);
   if (set !== undefined) {
     setDatabase(slot, { ...stored, migratedTo: set }, path);
     return { type: 'done' };
   }
   const { database, migratedTo, versionAt = 0 } = stored;
-  const ofCluster = database === undefined ? versionRules(slot.config).clusterVersion : (database.version ?? '');
+  const ofCluster =
+    database === undefined ? versionRules(slot.config).clusterVersion : (database.version ?? '');
   const version = ofCluster > OLDEST_STORAGE ? ofCluster : OLDEST_STORAGE;
   return {
     type: 'storage',
@@ -44,9 +49,22 @@ function ofRestored(core: SimState, path: string, set: string | undefined): File
   if (read.type === 'error') return invalid(read.message);
   try {
     const machine = decodeImage(read.image, config);
-    if (set === undefined) return { type: 'storage', version: machine.cluster.version ?? OLDEST_STORAGE, logVersion: OLDEST_STORAGE };
+    if (set === undefined)
+      return {
+        type: 'storage',
+        version: machine.cluster.version ?? OLDEST_STORAGE,
+        logVersion: OLDEST_STORAGE,
+      };
     machine.cluster.version = set;
-    return core.files.do({ type: 'write', path, data: encodeDatabase(encodeImage(machine), read.databaseBytes), append: false }, core.now);
+    return core.files.do(
+      {
+        type: 'write',
+        path,
+        data: encodeDatabase(encodeImage(machine), read.databaseBytes),
+        append: false,
+      },
+      core.now,
+    );
   } catch (error) {
     if (error instanceof DecodeError) return invalid('invalid database');
     throw error;

@@ -17,16 +17,30 @@ const start = (ms: number, process: string, argv: string[]): TimedCommand => ({
 describe('the in-process host keeps the contract of hosts with toys', () => {
   const load = [1, 2, 3].map((n) => start(n * 700, `p${n}`, ['ask', '127.0.0.1:2379']));
   const makeHost = () => new InProcessHost(TOY_KIND);
-  it.each(nodeHostContract({ reference: makeHost, programs: TOY_PROGRAMS, load }))('$name', ({ play }) => {
-    playContract(play, makeHost);
-  });
+  it.each(nodeHostContract({ reference: makeHost, programs: TOY_PROGRAMS, load }))(
+    '$name',
+    ({ play }) => {
+      playContract(play, makeHost);
+    },
+  );
 });
 
 describe('and with etcd members', () => {
   const load = [
-    start(900, 'w', ['writer', '--endpoints', '127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579', '--lanes', '3', '--pause-ms', '20']),
+    start(900, 'w', [
+      'writer',
+      '--endpoints',
+      '127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579',
+      '--lanes',
+      '3',
+      '--pause-ms',
+      '20',
+    ]),
   ];
-  it.each(nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load }))('$name', ({ play }) => {
-    playContract(play, createEtcdHost);
-  });
+  it.each(nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load }))(
+    '$name',
+    ({ play }) => {
+      playContract(play, createEtcdHost);
+    },
+  );
 });

@@ -13,7 +13,13 @@ import { simTime } from '#base/brand.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { equalBytes } from '#base/bytes.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreInfo } from '#sim/simulator/checkpoint.ts';
-import type { MemberCheckpoint, MemberResult, MemberWork, RestoreInfo, SyncNodeHost } from '#sim/state/member-host.ts';
+import type {
+  MemberCheckpoint,
+  MemberResult,
+  MemberWork,
+  RestoreInfo,
+  SyncNodeHost,
+} from '#sim/state/member-host.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
@@ -65,7 +71,11 @@ const FAULTS: readonly TimedCommand[] = [
 
 /** Crash points, torn writes, full and failing disks, flipped bits, clocks, timers, a thin link. */
 const DISK_FAULTS: readonly TimedCommand[] = [
-  at(1300, { type: 'disk', nodes: ['etcd-2'], settings: { tear: 33, walLatency: { minMicros: 1000, maxMicros: 90_000, spiky: true } } }),
+  at(1300, {
+    type: 'disk',
+    nodes: ['etcd-2'],
+    settings: { tear: 33, walLatency: { minMicros: 1000, maxMicros: 90_000, spiky: true } },
+  }),
   at(1400, { type: 'kill', nodes: ['etcd-2'], powerLoss: true, at: 'walBeforeSync' }),
   at(2400, { type: 'restart', nodes: ['etcd-2'] }),
   at(2500, { type: 'disk', nodes: ['etcd-3'], settings: { full: true } }),
@@ -76,14 +86,24 @@ const DISK_FAULTS: readonly TimedCommand[] = [
   at(3600, { type: 'clock', nodes: ['etcd-1'], rate: 1.3, jumpMicros: 5_000_000 }),
   at(3650, { type: 'crash', nodes: ['etcd-3'] }),
   at(3660, { type: 'restart', nodes: ['etcd-3'] }),
-  at(3700, { type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { bandwidth: 2000 } }),
+  at(3700, {
+    type: 'link',
+    from: 'etcd-1',
+    to: 'etcd-2',
+    both: true,
+    settings: { bandwidth: 2000 },
+  }),
   at(3800, { type: 'timers', nodes: ['all'], mode: 'spread' }),
   at(4200, { type: 'disk', nodes: ['etcd-2'], settings: { corrupt: 'random' } }),
   at(4300, { type: 'kill', nodes: ['etcd-2'], powerLoss: false }),
   at(4400, { type: 'restart', nodes: ['etcd-2'] }),
 ];
 
-const alone = { name: 'etcd-4', peerUrls: ['http://127.0.0.1:2680'], clientUrls: ['http://127.0.0.1:2679'] };
+const alone = {
+  name: 'etcd-4',
+  peerUrls: ['http://127.0.0.1:2680'],
+  clientUrls: ['http://127.0.0.1:2679'],
+};
 
 /** A data directory that lies among the machine's files: not a good one. */
 const GIVEN = '/home/you/given.etcd';
@@ -93,24 +113,40 @@ const FIRST_SEGMENT = '0000000000000000-0000000000000000.wal';
 const LAUNCHES: readonly TimedCommand[] = [
   at(1500, { type: 'launch', flags: alone }),
   at(2600, { type: 'kill', nodes: ['etcd-4'], powerLoss: true }),
-  at(2700, { type: 'launch', flags: { ...alone, dataDir: 'other.etcd', initialClusterToken: 'other' } }),
+  at(2700, {
+    type: 'launch',
+    flags: { ...alone, dataDir: 'other.etcd', initialClusterToken: 'other' },
+  }),
   at(3500, { type: 'kill', nodes: ['etcd-4'], powerLoss: false }),
   at(3510, { type: 'file', action: 'mkdir', path: `${GIVEN}/member/wal`, text: '', base64: false }),
-  at(3520, { type: 'file', action: 'write', path: `${GIVEN}/member/wal/${FIRST_SEGMENT}`, text: 'no log', base64: false }),
+  at(3520, {
+    type: 'file',
+    action: 'write',
+    path: `${GIVEN}/member/wal/${FIRST_SEGMENT}`,
+    text: 'no log',
+    base64: false,
+  }),
   at(3530, { type: 'launch', flags: { ...alone, dataDir: 'given.etcd' } }),
   at(3590, { type: 'kill', nodes: ['all'], powerLoss: false }),
   at(3595, { type: 'restart', nodes: ['etcd-1', 'etcd-2', 'etcd-3'] }),
-  at(3600, { type: 'launch', flags: { ...alone, snapshotCount: 5, heartbeatMicros: 50_000, electionMicros: 500_000 } }),
+  at(3600, {
+    type: 'launch',
+    flags: { ...alone, snapshotCount: 5, heartbeatMicros: 50_000, electionMicros: 500_000 },
+  }),
 ];
 
 function specOf(commands: readonly TimedCommand[]): RunSpec {
-  return { ...newRunSpec(11, defaultRunOptions()), commands: [...commands].sort((a, b) => a.at - b.at) };
+  return {
+    ...newRunSpec(11, defaultRunOptions()),
+    commands: [...commands].sort((a, b) => a.at - b.at),
+  };
 }
 
 function* playTo(sim: Simulator, until: number): Case {
   for (let next = sim.nextStepAt(); next !== undefined && next <= until; next = sim.nextStepAt()) {
     const answer = yield { type: 'perform', work: sim.collect().work };
-    if (answer.type !== 'results') throw new AssertionError(`work was answered with ${answer.type}`);
+    if (answer.type !== 'results')
+      throw new AssertionError(`work was answered with ${answer.type}`);
     sim.complete(answer.results);
   }
   sim.advanceTo(simTime(until));
@@ -126,14 +162,18 @@ function expectSame(what: string, here: Simulator, there: Simulator): void {
 
 /** The cases. Each leaves the host under test in any state. */
 export function nodeHostContract(setup: ContractSetup): readonly ContractCase[] {
-  const begin = (commands: readonly TimedCommand[]): Simulator => Simulator.begin({ spec: specOf(commands), programs: setup.programs });
+  const begin = (commands: readonly TimedCommand[]): Simulator =>
+    Simulator.begin({ spec: specOf(commands), programs: setup.programs });
   const referenceRun = (commands: readonly TimedCommand[]): Simulator => {
     const sim = begin(commands);
     advanceTo(sim, setup.reference(), END);
     return sim;
   };
   return [
-    { name: 'gives the trace of in-process members', play: () => sameTrace(begin, referenceRun, setup.load) },
+    {
+      name: 'gives the trace of in-process members',
+      play: () => sameTrace(begin, referenceRun, setup.load),
+    },
     {
       name: 'gives it through kills, a loss of power, freezes and a partition',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...FAULTS]),
@@ -142,7 +182,10 @@ export function nodeHostContract(setup: ContractSetup): readonly ContractCase[] 
       name: 'gives it when a member is started that was not there',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...LAUNCHES]),
     },
-    { name: 'gives it when a member is wiped while it is down', play: () => sameTrace(begin, referenceRun, [...setup.load, ...WIPE]) },
+    {
+      name: 'gives it when a member is wiped while it is down',
+      play: () => sameTrace(begin, referenceRun, [...setup.load, ...WIPE]),
+    },
     {
       name: 'gives it through crash points, failing and damaged disks, clocks and thin links',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...DISK_FAULTS]),
@@ -155,7 +198,10 @@ export function nodeHostContract(setup: ContractSetup): readonly ContractCase[] 
       name: 'goes on from a checkpoint as if it had never stopped',
       play: () => continues(begin, referenceRun, setup, [...setup.load, ...FAULTS, ...LAUNCHES]),
     },
-    { name: 'answers questions without changing anything', play: () => inspects(begin, referenceRun, setup.load) },
+    {
+      name: 'answers questions without changing anything',
+      play: () => inspects(begin, referenceRun, setup.load),
+    },
   ];
 }
 
@@ -173,7 +219,12 @@ function* sameTrace(begin: Begin, reference: Begin, commands: readonly TimedComm
   expectSame('a whole run', sim, reference(commands));
 }
 
-function* continues(begin: Begin, reference: Begin, setup: ContractSetup, commands: readonly TimedCommand[]): Case {
+function* continues(
+  begin: Begin,
+  reference: Begin,
+  setup: ContractSetup,
+  commands: readonly TimedCommand[],
+): Case {
   yield { type: 'fresh' };
   const sim = begin(commands);
   yield* playTo(sim, 2_500_000);
@@ -182,7 +233,10 @@ function* continues(begin: Begin, reference: Begin, setup: ContractSetup, comman
     const answer = yield { type: 'checkpoint', actor: slot.actor };
     if (answer.type === 'checkpointed') members.push(answer.checkpoint);
   }
-  assert(members.length === sim.core.slots.length, () => `${members.length} members in the checkpoint`);
+  assert(
+    members.length === sim.core.slots.length,
+    () => `${members.length} members in the checkpoint`,
+  );
   const dead = sim.core.slots.find((s) => s.life === 'dead' && s.crash === undefined);
   assert(
     dead === undefined || members.find((m) => m.actor === dead.actor)?.state === undefined,
@@ -205,11 +259,17 @@ function* inspects(begin: Begin, reference: Begin, load: readonly TimedCommand[]
   const sim = begin(commands);
   for (const until of [1_000_000, 2_500_000]) {
     yield* playTo(sim, until);
-    for (const question of [{ type: 'raft' }, { type: 'log', from: 1, to: 10 }, { type: 'digest' }] as const) {
+    for (const question of [
+      { type: 'raft' },
+      { type: 'log', from: 1, to: 10 },
+      { type: 'digest' },
+    ] as const) {
       const first = yield { type: 'inspect', actor: 1, question };
       const second = yield { type: 'inspect', actor: 1, question };
       assert(
-        first.type === 'inspected' && second.type === 'inspected' && equalBytes(encodePlain(first.answer), encodePlain(second.answer)),
+        first.type === 'inspected' &&
+          second.type === 'inspected' &&
+          equalBytes(encodePlain(first.answer), encodePlain(second.answer)),
         `${question.type}: two answers to one question`,
       );
     }

@@ -74,7 +74,8 @@ export function* playNext(sim: Simulator): Steps<void> {
 /** Plays what lies before `at`, so that a command given then comes first at that time. */
 export function* playBefore(sim: Simulator, at: SimTime): Steps<void> {
   do {
-    for (let next = sim.nextStepAt(); next !== undefined && next < at; next = sim.nextStepAt()) yield* playNext(sim);
+    for (let next = sim.nextStepAt(); next !== undefined && next < at; next = sim.nextStepAt())
+      yield* playNext(sim);
   } while (!(yield* passTo(sim, at)));
 }
 
@@ -85,7 +86,9 @@ export function* holds(sim: Simulator, condition: Condition): Steps<boolean> {
     const look = condition.look(sim);
     if (look.type === 'value') return look.holds;
     const supply = yield { type: 'ask', questions: look.questions };
-    if (supply.type !== 'answers') throw new TypeError(`answers were asked for, not ${supply.type}`);
-    for (const [i, question] of look.questions.entries()) condition.answer(question, supply.answers[i]);
+    if (supply.type !== 'answers')
+      throw new TypeError(`answers were asked for, not ${supply.type}`);
+    for (const [i, question] of look.questions.entries())
+      condition.answer(question, supply.answers[i]);
   }
 }

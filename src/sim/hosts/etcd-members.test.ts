@@ -2,7 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
+import {
+  decodeCheckpoint,
+  encodeCheckpoint,
+  restoreCheckpoint,
+  takeCheckpoint,
+} from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -13,15 +18,34 @@ import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand => ({
   at: ms * 1000,
-  command: { type: 'start', process, client: process, argv: ['etcdctl', ...words], env: {}, stdin: undefined, columns: 0 },
+  command: {
+    type: 'start',
+    process,
+    client: process,
+    argv: ['etcdctl', ...words],
+    env: {},
+    stdin: undefined,
+    columns: 0,
+  },
 });
-const at = (ms: number, command: TimedCommand['command']): TimedCommand => ({ at: ms * 1000, command });
+const at = (ms: number, command: TimedCommand['command']): TimedCommand => ({
+  at: ms * 1000,
+  command,
+});
 
 /** Clients and faults all the time, so that a checkpoint anywhere has something in it. */
 const COMMANDS: readonly TimedCommand[] = [
   etcdctl(900, 'watch', 'watch', '--prefix', 'k', '--endpoints', '127.0.0.1:2579'),
   ...Array.from({ length: 30 }, (_, i) =>
-    etcdctl(950 + 120 * i, `put${i}`, 'put', `k${i % 7}`, `value ${i}`, '--endpoints', `127.0.0.1:2${3 + (i % 3)}79`),
+    etcdctl(
+      950 + 120 * i,
+      `put${i}`,
+      'put',
+      `k${i % 7}`,
+      `value ${i}`,
+      '--endpoints',
+      `127.0.0.1:2${3 + (i % 3)}79`,
+    ),
   ),
   at(1700, { type: 'kill', nodes: ['etcd-1'], powerLoss: true }),
   at(2300, { type: 'restart', nodes: ['etcd-1'] }),
@@ -34,7 +58,12 @@ const END = simTime(6_000_000);
 
 function begin(seed: number, storage: 'sync' | 'async') {
   const spec: RunSpec = {
-    ...newRunSpec(seed, { ...defaultRunOptions(), storage, snapshotCount: 20, snapshotCatchUpEntries: 5 }),
+    ...newRunSpec(seed, {
+      ...defaultRunOptions(),
+      storage,
+      snapshotCount: 20,
+      snapshotCatchUpEntries: 5,
+    }),
     commands: COMMANDS,
   };
   const setup = { spec, programs: PROGRAMS };
@@ -83,7 +112,9 @@ describe('a run of etcd members', () => {
     ] as const)
       advanceTo(w, h, simTime(5_000_000));
     for (const actor of [1, 2, 3]) {
-      expect(fresh.inspect(actor, { type: 'digest' })).toEqual(host.inspect(actor, { type: 'digest' }));
+      expect(fresh.inspect(actor, { type: 'digest' })).toEqual(
+        host.inspect(actor, { type: 'digest' }),
+      );
       expect(fresh.disk(actor).digest()).toEqual(host.disk(actor).digest());
     }
   });
@@ -112,15 +143,21 @@ describe('a run of etcd members', () => {
 });
 
 describe('the trace', () => {
-  it.each(['sync', 'async'] as const)('says of every disk operation that was completed what began it, with %s storage', (storage) => {
-    const { setup } = begin(5, storage);
-    const events = new Map<number, TraceEvent>();
-    const sink = { block: (bytes: Uint8Array): void => decodeTrace(bytes).forEach((event) => events.set(event.id, event)) };
-    advanceTo(Simulator.begin({ ...setup, sink }), createEtcdHost(), END);
-    const completed = [...events.values()].filter(({ type }) => type === 'disk-completed');
-    expect(completed.length).toBeGreaterThan(20);
-    expect(completed.filter(({ cause }) => !events.has(cause))).toEqual([]);
-    const begun = completed.map(({ cause }) => events.get(cause)?.type);
-    expect(begun.filter((type) => type === 'save-submitted').length).toBeGreaterThan(20);
-  });
+  it.each(['sync', 'async'] as const)(
+    'says of every disk operation that was completed what began it, with %s storage',
+    (storage) => {
+      const { setup } = begin(5, storage);
+      const events = new Map<number, TraceEvent>();
+      const sink = {
+        block: (bytes: Uint8Array): void =>
+          decodeTrace(bytes).forEach((event) => events.set(event.id, event)),
+      };
+      advanceTo(Simulator.begin({ ...setup, sink }), createEtcdHost(), END);
+      const completed = [...events.values()].filter(({ type }) => type === 'disk-completed');
+      expect(completed.length).toBeGreaterThan(20);
+      expect(completed.filter(({ cause }) => !events.has(cause))).toEqual([]);
+      const begun = completed.map(({ cause }) => events.get(cause)?.type);
+      expect(begun.filter((type) => type === 'save-submitted').length).toBeGreaterThan(20);
+    },
+  );
 });

@@ -1,11 +1,22 @@
 /** Members in the same thread, answering at once: for tests, chaos, headless runs and seeks. */
 
-import type { InspectQuery, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
+import type {
+  InspectQuery,
+  MemberConfig,
+  StartInfo,
+  StepInput,
+  StepOutput,
+} from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
-import type { DiskOnExit, MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/member-host.ts';
+import type {
+  DiskOnExit,
+  MemberCheckpoint,
+  RestoreInfo,
+  SyncNodeHost,
+} from '#sim/state/member-host.ts';
 
 /** A running member: `Member` of `#etcd/server/member/member.ts`, or a toy of a test. */
 export interface MemberMachine {
@@ -36,9 +47,19 @@ export interface MemberKind<Machine extends MemberMachine, Disk> {
   putFiles(disk: Disk, folder: string, files: readonly NewFile[]): void;
   /** Names and sizes of the files in a folder, or the bytes of the one that is named. */
   readFiles?(disk: Disk, folder: string, name?: string): Serializable;
-  start(config: MemberConfig, info: StartInfo, disk: Disk): { readonly machine: Machine | undefined; readonly output: StepOutput };
+  start(
+    config: MemberConfig,
+    info: StartInfo,
+    disk: Disk,
+  ): { readonly machine: Machine | undefined; readonly output: StepOutput };
   /** @param info how it was started last */
-  restore(config: MemberConfig, info: StartInfo, disk: Disk, state: Bytes, blocks: readonly Bytes[]): Machine;
+  restore(
+    config: MemberConfig,
+    info: StartInfo,
+    disk: Disk,
+    state: Bytes,
+    blocks: readonly Bytes[],
+  ): Machine;
 }
 
 interface Hosted<Machine, Disk> {
@@ -84,7 +105,9 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
   }
 
   step(actor: number, input: StepInput): StepOutput {
-    return assertDefined(this.#byActor.get(actor)?.machine, () => `running member ${actor}`).step(input);
+    return assertDefined(this.#byActor.get(actor)?.machine, () => `running member ${actor}`).step(
+      input,
+    );
   }
 
   kill(actor: number, fate: DiskOnExit): void {
@@ -120,22 +143,36 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
 
   inspect(actor: number, question: InspectQuery): Serializable {
     const hosted = this.#byActor.get(actor);
-    if (question.type === 'files') return hosted && this.#kind.readFiles?.(hosted.disk, question.folder, question.name);
-    return (hosted?.machine ?? (question.type === 'database' ? hosted?.ended : undefined))?.inspect(question);
+    if (question.type === 'files')
+      return hosted && this.#kind.readFiles?.(hosted.disk, question.folder, question.name);
+    return (hosted?.machine ?? (question.type === 'database' ? hosted?.ended : undefined))?.inspect(
+      question,
+    );
   }
 
   checkpoint(actor: number): MemberCheckpoint {
     const { machine, disk } = this.#hosted(actor);
     const stateBlocks: Bytes[] = [];
     const diskBlocks: Bytes[] = [];
-    return { actor, state: machine?.save(stateBlocks), disk: this.#kind.saveDisk(disk, diskBlocks), stateBlocks, diskBlocks };
+    return {
+      actor,
+      state: machine?.save(stateBlocks),
+      disk: this.#kind.saveDisk(disk, diskBlocks),
+      stateBlocks,
+      diskBlocks,
+    };
   }
 
   /** @param how undefined for a member that was never started: it has a disk and nothing else */
-  restore({ actor, state, disk: image, stateBlocks, diskBlocks }: MemberCheckpoint, how: RestoreInfo | undefined): void {
+  restore(
+    { actor, state, disk: image, stateBlocks, diskBlocks }: MemberCheckpoint,
+    how: RestoreInfo | undefined,
+  ): void {
     const disk = this.#kind.restoreDisk(image, diskBlocks);
     const machine =
-      state === undefined || how === undefined ? undefined : this.#kind.restore(how.config, how.info, disk, state, stateBlocks);
+      state === undefined || how === undefined
+        ? undefined
+        : this.#kind.restore(how.config, how.info, disk, state, stateBlocks);
     this.#byActor.set(actor, { machine, disk });
   }
 

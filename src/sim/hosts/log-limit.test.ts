@@ -13,8 +13,16 @@ const QUIET = { programs: PROGRAMS, print: () => undefined, output: () => undefi
 describe('a cluster that overwrites one key', () => {
   it('retains a bounded log and no commands, and recovers its data after a power loss', () => {
     const host = createEtcdHost();
-    const puts = Array.from({ length: 48 }, (_, i) => `etcdctl put a $v; etcdctl compact ${i + 2} --physical\nexpect compacted`);
-    const restart = ['play kill all --power-loss', 'play restart all', 'play until leader', 'etcdctl get a --keys-only -w json'];
+    const puts = Array.from(
+      { length: 48 },
+      (_, i) => `etcdctl put a $v; etcdctl compact ${i + 2} --physical\nexpect compacted`,
+    );
+    const restart = [
+      'play kill all --power-loss',
+      'play restart all',
+      'play until leader',
+      'etcdctl get a --keys-only -w json',
+    ];
     const text = [
       'play new --nodes 1 --catch-up-entries 2',
       'play until leader',
@@ -24,7 +32,11 @@ describe('a cluster that overwrites one key', () => {
     ];
     let diskBytes = 0;
     const { sim, failure } = playScenarioSync(
-      { ...QUIET, text: [...text, 'expect "mod_revision":49'].join('\n'), endless: { recordedBytesMax: 0 } },
+      {
+        ...QUIET,
+        text: [...text, 'expect "mod_revision":49'].join('\n'),
+        endless: { recordedBytesMax: 0 },
+      },
       host,
       {
         over: (_, played) => {
@@ -52,7 +64,12 @@ describe('play trim', () => {
     'play until leader',
     'play kill 3',
     'play until leader',
-    ...['1', '2', '3'].flatMap((value) => [`etcdctl put a ${value}`, 'expect OK', 'play trim all', 'play trim all']),
+    ...['1', '2', '3'].flatMap((value) => [
+      `etcdctl put a ${value}`,
+      'expect OK',
+      'play trim all',
+      'play trim all',
+    ]),
     'play kill 1 2 --power-loss',
     'play restart all',
     'play run 5s',
@@ -73,7 +90,13 @@ describe('play trim', () => {
 });
 
 it('produces the same trace whether or not commands are recorded', () => {
-  const text = ['play until leader', ...Array.from({ length: 2 }, () => 'play traffic start\nplay run 200ms')].join('\n');
-  const { sim, failure } = playScenarioSync({ ...QUIET, text, endless: { recordedBytesMax: 0 } }, createEtcdHost());
+  const text = [
+    'play until leader',
+    ...Array.from({ length: 2 }, () => 'play traffic start\nplay run 200ms'),
+  ].join('\n');
+  const { sim, failure } = playScenarioSync(
+    { ...QUIET, text, endless: { recordedBytesMax: 0 } },
+    createEtcdHost(),
+  );
   expect([failure, sim.traceHash().hash]).toEqual([undefined, playLines(text).hash]);
 });

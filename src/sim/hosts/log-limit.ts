@@ -12,11 +12,16 @@ import { listSegments } from '#etcd/wal/wal.ts';
 const WAL_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Returns the names of the members that are due for `play trim`. */
-export function membersToTrim(sim: Simulator, host: { disk(actor: number): Disk }, walBytesMax = WAL_BYTES_MAX): readonly string[] {
+export function membersToTrim(
+  sim: Simulator,
+  host: { disk(actor: number): Disk },
+  walBytesMax = WAL_BYTES_MAX,
+): readonly string[] {
   return sim.core.slots
     .filter(
       ({ life, status, actor, config }) =>
-        life === 'up' && isDue(folderDisk(host.disk(actor), config.folder ?? ''), status?.applied ?? 0, walBytesMax),
+        life === 'up' &&
+        isDue(folderDisk(host.disk(actor), config.folder ?? ''), status?.applied ?? 0, walBytesMax),
     )
     .map(({ name }) => name);
 }
@@ -28,5 +33,7 @@ function isDue(disk: Disk, applied: number, walBytesMax: number): boolean {
   // Trimming starts a new segment. The older ones can be deleted only once an entry of the new one is applied.
   if (walBytes <= walBytesMax || applied < (segments.at(-1)?.index ?? 0)) return false;
   // A large database is not copied for every few megabytes of log.
-  return disk.list().every((name) => parseSnapshotName(name) === undefined || sizeOf(name) < walBytes);
+  return disk
+    .list()
+    .every((name) => parseSnapshotName(name) === undefined || sizeOf(name) < walBytes);
 }

@@ -18,7 +18,12 @@ export function runNextStep(sim: Simulator, host: SyncNodeHost): StepBatch | und
 }
 
 /** Plays all instants up to and with `until`; virtual time is `until` afterwards. */
-export function advanceTo(sim: Simulator, host: SyncNodeHost, until: SimTime, after?: AfterStep): void {
+export function advanceTo(
+  sim: Simulator,
+  host: SyncNodeHost,
+  until: SimTime,
+  after?: AfterStep,
+): void {
   for (let next = sim.nextStepAt(); next !== undefined && next <= until; next = sim.nextStepAt()) {
     const instant = runNextStep(sim, host);
     if (instant !== undefined) after?.(instant);
@@ -30,7 +35,13 @@ export function advanceTo(sim: Simulator, host: SyncNodeHost, until: SimTime, af
  * Plays until `holds`, looked at now and after each instant, or `limit` passes.
  * @returns whether it holds; time stands where it first did, or at `limit`
  */
-export function playWhileNot(sim: Simulator, host: SyncNodeHost, holds: () => boolean, limit: SimTime, after?: AfterStep): boolean {
+export function playWhileNot(
+  sim: Simulator,
+  host: SyncNodeHost,
+  holds: () => boolean,
+  limit: SimTime,
+  after?: AfterStep,
+): boolean {
   if (holds()) return true;
   for (let next = sim.nextStepAt(); next !== undefined && next <= limit; next = sim.nextStepAt()) {
     const instant = runNextStep(sim, host);

@@ -13,7 +13,10 @@ import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';
 const actorOf = (t: Target): number => (t.type === 'member' ? t.slot.actor : t.client.actor);
 
 /** Members that no side names form one more; `isolate` takes members out of the sides that there are. */
-export function planPartition(core: SimState, command: Extract<SimCommand, { readonly type: 'partition' | 'isolate' }>): Plan {
+export function planPartition(
+  core: SimState,
+  command: Extract<SimCommand, { readonly type: 'partition' | 'isolate' }>,
+): Plan {
   const named: number[][] = [];
   for (const refs of command.type === 'partition' ? command.sides : [command.nodes]) {
     const resolved = resolveTargets(core, refs);
@@ -28,16 +31,24 @@ export function planPartition(core: SimState, command: Extract<SimCommand, { rea
   const sides =
     command.type === 'partition'
       ? [...named, members.filter((m) => !flat.includes(m))]
-      : [...before.map((side) => side.filter((actor) => !flat.includes(actor))), ...flat.map((actor) => [actor])];
+      : [
+          ...before.map((side) => side.filter((actor) => !flat.includes(actor))),
+          ...flat.map((actor) => [actor]),
+        ];
   return ok((cause) => {
     core.links.sides = sides.filter((side) => side.length > 0);
-    const text = core.links.sides.map((side) => side.map((actor) => actorName(core, actor)).join(',')).join(' / ');
+    const text = core.links.sides
+      .map((side) => side.map((actor) => actorName(core, actor)).join(','))
+      .join(' / ');
     core.events.emit('network-partitioned', nowOf(core), cause, { sides: text });
     settleLinks(core);
   });
 }
 
-export function planLink(core: SimState, command: Extract<SimCommand, { readonly type: 'link' }>): Plan {
+export function planLink(
+  core: SimState,
+  command: Extract<SimCommand, { readonly type: 'link' }>,
+): Plan {
   const from = resolveTargets(core, [command.from]);
   if (from.type === 'error') return from;
   const to = resolveTargets(core, [command.to]);
@@ -50,7 +61,11 @@ export function planLink(core: SimState, command: Extract<SimCommand, { readonly
     for (const [a, b] of pairs) {
       for (const [x, y] of command.both ? [[a, b] as const, [b, a] as const] : [[a, b] as const]) {
         core.links.change(core.links.get(x, y), command.settings);
-        core.events.emit('link-changed', nowOf(core), cause, { from: x, to: y, setting: settingText(command.settings) });
+        core.events.emit('link-changed', nowOf(core), cause, {
+          from: x,
+          to: y,
+          setting: settingText(command.settings),
+        });
       }
     }
     settleLinks(core);

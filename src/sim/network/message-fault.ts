@@ -20,7 +20,11 @@ export function flightOf(core: SimState, event: number): InFlightMessage | undef
 }
 
 /** Drops, doubles, hastens or delays the message. */
-export function faultMessage(core: SimState, command: Extract<SimCommand, { readonly type: 'message' }>, cause: EventId): void {
+export function faultMessage(
+  core: SimState,
+  command: Extract<SimCommand, { readonly type: 'message' }>,
+  cause: EventId,
+): void {
   let copy: ScheduledEvent | undefined;
   core.agenda.rewrite((entry) => {
     const { item } = entry;
@@ -29,7 +33,10 @@ export function faultMessage(core: SimState, command: Extract<SimCommand, { read
       case 'drop': {
         const way = item.flight.arrivesAt - item.flight.sentAt;
         const at = way === 0 ? 1 : (core.now - item.flight.sentAt) / way;
-        return { at: core.now, item: withFlight(item, { ...item.flight, lost: { at, reason: 'dropped' } }) };
+        return {
+          at: core.now,
+          item: withFlight(item, { ...item.flight, lost: { at, reason: 'dropped' } }),
+        };
       }
       case 'duplicate':
         copy = entry;
@@ -45,7 +52,11 @@ export function faultMessage(core: SimState, command: Extract<SimCommand, { read
   if (copy === undefined) return;
   const { item, at } = copy;
   if (item.type !== 'peer') return;
-  core.events.emit('message-duplicated', nowOf(core), cause, { from: item.flight.from, to: item.flight.to, sent: item.flight.sent });
+  core.events.emit('message-duplicated', nowOf(core), cause, {
+    from: item.flight.from,
+    to: item.flight.to,
+    sent: item.flight.sent,
+  });
   core.agenda.add(toGrid(at + 1), item);
 }
 
@@ -54,12 +65,18 @@ const withFlight = (item: PeerItem, flight: InFlightMessage): PeerItem => ({ ...
 /**
  * Has the message's receiver do something else with it than its own step. Of two copies it is the one that comes first.
  */
-export function decideMessage(core: SimState, { event, does, index }: Extract<SimCommand, { readonly type: 'decide' }>): void {
+export function decideMessage(
+  core: SimState,
+  { event, does, index }: Extract<SimCommand, { readonly type: 'decide' }>,
+): void {
   let isDone = false;
   core.agenda.rewrite((entry) => {
     const { item } = entry;
     if (isDone || !isMessage(item, event)) return entry;
     isDone = true;
-    return { at: entry.at, item: { ...item, decision: index === undefined ? { does } : { does, index } } };
+    return {
+      at: entry.at,
+      item: { ...item, decision: index === undefined ? { does } : { does, index } },
+    };
   });
 }

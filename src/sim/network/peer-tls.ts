@@ -8,7 +8,14 @@ import { goQuote } from '#base/text/go-quote.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
 import { NO_HANDSHAKE, shakeHands } from '#base/tls/handshake.ts';
 import { goProblem, goText } from '#base/tls/verify.ts';
-import { complain, libraryOf, peerPort, secondsAt, serverAt, type Complaint } from '#sim/network/secure.ts';
+import {
+  complain,
+  libraryOf,
+  peerPort,
+  secondsAt,
+  serverAt,
+  type Complaint,
+} from '#sim/network/secure.ts';
 import { hostOf } from '#sim/state/endpoint.ts';
 import type { InFlightMessage } from '#sim/state/event-queue.ts';
 import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
@@ -34,7 +41,8 @@ interface Known {
 /** Made of the state that it is about, so it is no part of a checkpoint. */
 const KNOWN = new WeakMap<SimMember, Map<SimMember, Known>>();
 
-const begunAt = (slot: SimMember): number => (slot.info === undefined ? 0 : worldTime(slot, slot.info.now));
+const begunAt = (slot: SimMember): number =>
+  slot.info === undefined ? 0 : worldTime(slot, slot.info.now);
 
 /** Whether what one member sends another gets through. */
 export function refusePeers(core: SimState, from: SimMember, to: SimMember): Refusal {
@@ -51,7 +59,11 @@ function dial(core: SimState, from: SimMember, to: SimMember): Refusal {
   const all = KNOWN.get(from) ?? new Map<SimMember, Known>();
   KNOWN.set(from, all);
   const known = all.get(to);
-  const isSame = known?.configs[0] === from.config && known.configs[1] === to.config && known.begun === begun && known.changes === changes;
+  const isSame =
+    known?.configs[0] === from.config &&
+    known.configs[1] === to.config &&
+    known.begun === begun &&
+    known.changes === changes;
   if (isSame && (known.refusal === undefined || known.tried === second)) return known.refusal;
   const refusal =
     connect(core, from, to, (slot) => secondsAt(core, begun, slot.info?.wallOffset ?? 0)) &&
@@ -61,12 +73,18 @@ function dial(core: SimState, from: SimMember, to: SimMember): Refusal {
 }
 
 /** @param timeOf Unix seconds by a member's clock */
-function connect(core: SimState, from: SimMember, to: SimMember, timeOf: (slot: SimMember) => number): Refusal {
+function connect(
+  core: SimState,
+  from: SimMember,
+  to: SimMember,
+  timeOf: (slot: SimMember) => number,
+): Refusal {
   const [url = ''] = to.config.peerUrls;
   const isSecure = url.startsWith('https://');
   const own = peerPort(core.files, from.config);
   const other = peerPort(core.files, to.config);
-  if (!other.isSecure) return isSecure && other.hasFiles ? { dialer: 'EOF', listener: '' } : undefined;
+  if (!other.isSecure)
+    return isSecure && other.hasFiles ? { dialer: 'EOF', listener: '' } : undefined;
   if (!isSecure) return { dialer: 'EOF', listener: NO_HANDSHAKE };
   const client = {
     library: libraryOf(from.config),
@@ -78,23 +96,37 @@ function connect(core: SimState, from: SimMember, to: SimMember, timeOf: (slot: 
   };
   const shaken = shakeHands(client, serverAt(core, to, 'peer', timeOf(to)));
   if (shaken.type === 'failed')
-    return { dialer: shaken.client.message.replace(/^.*?(?:handshake failed|server preface): /, ''), listener: shaken.server };
-  const strange = shaken.client === undefined || own.isAuto ? undefined : refuseAddress(shaken.client, client.now);
+    return {
+      dialer: shaken.client.message.replace(/^.*?(?:handshake failed|server preface): /, ''),
+      listener: shaken.server,
+    };
+  const strange =
+    shaken.client === undefined || own.isAuto
+      ? undefined
+      : refuseAddress(shaken.client, client.now);
   return strange === undefined ? undefined : { dialer: 'EOF', listener: strange };
 }
 
 /** A peer's certificate must fit the address that it comes from, if it names any (etcd's checkCertSAN). */
 function refuseAddress(certificate: Certificate, now: number): string | undefined {
   const { addresses, dnsNames } = certificate;
-  if (addresses.length + dnsNames.length === 0 || addresses.includes(HERE) || dnsNames.includes('localhost')) return undefined;
-  if (dnsNames.length > 0) return `tls: ${goQuote(HERE)} does not match any of DNSNames [${dnsNames.map(goQuote).join(' ')}]`;
+  if (
+    addresses.length + dnsNames.length === 0 ||
+    addresses.includes(HERE) ||
+    dnsNames.includes('localhost')
+  )
+    return undefined;
+  if (dnsNames.length > 0)
+    return `tls: ${goQuote(HERE)} does not match any of DNSNames [${dnsNames.map(goQuote).join(' ')}]`;
   const problem = goProblem(certificate, { authorities: [], now, host: HERE });
   return problem === undefined ? undefined : goText(problem);
 }
 
 /** Vote requests are seldom; of a leader's messages one in a while is enough. */
 const isNoted = ({ kind, sentAt }: InFlightMessage, heartbeatMicros: number): boolean =>
-  kind === 'MsgPreVote' || kind === 'MsgVote' || (kind === 'MsgHeartbeat' && sentAt % PROBE_MICROS < heartbeatMicros);
+  kind === 'MsgPreVote' ||
+  kind === 'MsgVote' ||
+  (kind === 'MsgHeartbeat' && sentAt % PROBE_MICROS < heartbeatMicros);
 
 /** What the logs of both ends say of a message that could not be sent. */
 export function peerComplaints(
@@ -102,7 +134,9 @@ export function peerComplaints(
   flight: InFlightMessage,
 ): { readonly from: Complaint | undefined; readonly to: Complaint | undefined } {
   const [from, to] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
-  const refusal = isNoted(flight, from.config.heartbeatMicros) ? refusePeers(core, from, to) : undefined;
+  const refusal = isNoted(flight, from.config.heartbeatMicros)
+    ? refusePeers(core, from, to)
+    : undefined;
   if (refusal === undefined) return { from: undefined, to: undefined };
   const fields = {
     'round-tripper-name': 'ROUND_TRIPPER_RAFT_MESSAGE',
@@ -110,5 +144,8 @@ export function peerComplaints(
     rtt: '0s',
     error: refusal.dialer,
   };
-  return { from: { line: 'peer-unhealthy', fields }, to: complain('peer', flight.sentAt, '', refusal.listener) };
+  return {
+    from: { line: 'peer-unhealthy', fields },
+    to: complain('peer', flight.sentAt, '', refusal.listener),
+  };
 }

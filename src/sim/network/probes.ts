@@ -29,9 +29,13 @@ export function probePeers(core: SimState, slot: SimMember, cause: EventId): voi
   const known = new Set(slot.cluster?.members.map(({ id }) => id));
   for (const peer of core.slots) {
     const id = peer.status?.id;
-    if (peer === slot || id === undefined || !isRunning(peer) || !known.has(id.toString(16))) continue;
-    if (core.links.isCut(slot.actor, peer.actor) || core.links.isCut(peer.actor, slot.actor)) continue;
-    const micros = Math.round(meanOf(core, slot.actor, peer.actor) + meanOf(core, peer.actor, slot.actor));
+    if (peer === slot || id === undefined || !isRunning(peer) || !known.has(id.toString(16)))
+      continue;
+    if (core.links.isCut(slot.actor, peer.actor) || core.links.isCut(peer.actor, slot.actor))
+      continue;
+    const micros = Math.round(
+      meanOf(core, slot.actor, peer.actor) + meanOf(core, peer.actor, slot.actor),
+    );
     for (let i = 0; i < PROBERS; i++) slot.inbox.push({ type: 'probed', peer: id, micros, cause });
   }
 }
@@ -40,15 +44,24 @@ export function probePeers(core: SimState, slot: SimMember, cause: EventId): voi
  * etcd's followers keep a connection to each other, and here they exchange nothing. So a member is told whom it could
  * not reach just before a request whose answer depends on that: a change of members, or its metrics.
  */
-export function tellConnections(core: SimState, slot: SimMember, item: CallItem, cause: EventId): void {
+export function tellConnections(
+  core: SimState,
+  slot: SimMember,
+  item: CallItem,
+  cause: EventId,
+): void {
   const depends =
     item.type === 'call'
       ? item.method.endsWith('/MemberAdd') || item.method.endsWith('/MemberRemove')
       : item.type === 'http' && /member|metrics/.test(item.target);
   if (!depends) return;
   const isReached = (peer: SimMember): boolean =>
-    isRunning(peer) && !core.links.isCut(slot.actor, peer.actor) && !core.links.isCut(peer.actor, slot.actor);
+    isRunning(peer) &&
+    !core.links.isCut(slot.actor, peer.actor) &&
+    !core.links.isCut(peer.actor, slot.actor);
   const reached = new Set(core.slots.filter(isReached).map(({ status }) => status?.id));
-  const peers = core.slots.flatMap(({ status }) => (status === undefined || reached.has(status.id) ? [] : [status.id]));
+  const peers = core.slots.flatMap(({ status }) =>
+    status === undefined || reached.has(status.id) ? [] : [status.id],
+  );
   slot.inbox.push({ type: 'apart', peers, cause });
 }

@@ -18,31 +18,57 @@ const PAUSE_MICROS = millis(100);
 const REPEATS_MAX = 1000;
 
 const REPEATABLE: ReadonlySet<string> = new Set(
-  [KVService.Range, KVService.Put, KVService.DeleteRange, KVService.Txn, LeaseService.LeaseGrant].map(({ path }) => path),
+  [
+    KVService.Range,
+    KVService.Put,
+    KVService.DeleteRange,
+    KVService.Txn,
+    LeaseService.LeaseGrant,
+  ].map(({ path }) => path),
 );
 
 /** Whether a request that the client begins now may be sent again. */
-export const mayRepeat = (client: ClientActor, method: string): boolean => client.retry === 'blind' && REPEATABLE.has(method);
+export const mayRepeat = (client: ClientActor, method: string): boolean =>
+  client.retry === 'blind' && REPEATABLE.has(method);
 
 /**
  * The outcome of a call is unknown, or its endpoint refuses it after that.
  * @returns whether the client takes it on itself: the program hears nothing
  */
-export function repeatLater(core: SimState, client: ClientActor, call: Call, cause: EventId): boolean {
-  if (call.again === undefined || client.retry !== 'blind' || call.repeats >= REPEATS_MAX) return false;
+export function repeatLater(
+  core: SimState,
+  client: ClientActor,
+  call: Call,
+  cause: EventId,
+): boolean {
+  if (call.again === undefined || client.retry !== 'blind' || call.repeats >= REPEATS_MAX)
+    return false;
   call.repeats++;
   call.state = 'opening';
   call.incarnation = 0;
-  core.agenda.add(toGrid(core.now + PAUSE_MICROS), { type: 'call-retry', client: client.actor, call: call.call, cause });
+  core.agenda.add(toGrid(core.now + PAUSE_MICROS), {
+    type: 'call-retry',
+    client: client.actor,
+    call: call.call,
+    cause,
+  });
   return true;
 }
 
 /** Sends it again, unless it was given up meanwhile. */
-export function repeatCall(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'call-retry' }>): void {
+export function repeatCall(
+  core: SimState,
+  client: ClientActor,
+  item: Extract<SimEvent, { readonly type: 'call-retry' }>,
+): void {
   const call = client.calls.get(item.call);
   if (call?.again === undefined) return;
   const { endpoint, again } = call;
-  const event = client.events.emit('call-retried', nowOf(core), item.cause, { client: client.actor, call: call.call, endpoint });
+  const event = client.events.emit('call-retried', nowOf(core), item.cause, {
+    client: client.actor,
+    call: call.call,
+    endpoint,
+  });
   const member = routeTo(core, endpoint);
   if (member !== 0) sendCallItem(core, client.actor, member, again, event);
 }

@@ -13,7 +13,14 @@ import { isFrom } from '#base/etcd-version.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
-import { AT_TLS_PORT, atPlainPort, NO_HANDSHAKE, shakeHands, type ConnectionFailure, type TlsServer } from '#base/tls/handshake.ts';
+import {
+  AT_TLS_PORT,
+  atPlainPort,
+  NO_HANDSHAKE,
+  shakeHands,
+  type ConnectionFailure,
+  type TlsServer,
+} from '#base/tls/handshake.ts';
 import { isAddress, selfSigned } from '#base/tls/issue.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
@@ -43,13 +50,16 @@ function portFiles({ settings = {} }: MemberConfig, kind: PortKind): PortFiles {
   };
 }
 
-const hasFiles = ({ cert, key, isAuto }: PortFiles): boolean => cert !== undefined || key !== undefined || isAuto;
+const hasFiles = ({ cert, key, isAuto }: PortFiles): boolean =>
+  cert !== undefined || key !== undefined || isAuto;
 
 /** Whether a member was started with certificates for one of its ports. */
 export const speaksTls = (config: MemberConfig): boolean =>
-  config.settings !== undefined && (hasFiles(portFiles(config, 'client')) || hasFiles(portFiles(config, 'peer')));
+  config.settings !== undefined &&
+  (hasFiles(portFiles(config, 'client')) || hasFiles(portFiles(config, 'peer')));
 
-export const someoneSpeaksTls = (core: SimState): boolean => core.slots.some((slot) => isRunning(slot) && speaksTls(slot.config));
+export const someoneSpeaksTls = (core: SimState): boolean =>
+  core.slots.some((slot) => isRunning(slot) && speaksTls(slot.config));
 
 const HALF_YEAR_SECONDS = 183 * 86_400;
 
@@ -69,7 +79,10 @@ function autoCertificate(config: MemberConfig, kind: PortKind): Certificate {
 function textAt(files: Files, path: string): Loaded<string> {
   const answer = files.do({ type: 'read', path: resolvePath(path, HOME) });
   if (answer.type === 'data') return { type: 'ok', value: fromUtf8(answer.data) };
-  return { type: 'error', message: `open ${path}: ${answer.type === 'error' ? answer.message : 'is a directory'}` };
+  return {
+    type: 'error',
+    message: `open ${path}: ${answer.type === 'error' ? answer.message : 'is a directory'}`,
+  };
 }
 
 /** A port's certificate. */
@@ -77,7 +90,10 @@ function ownCertificate(files: Files, config: MemberConfig, kind: PortKind): Loa
   const { cert, key, isAuto } = portFiles(config, kind);
   if (isAuto && cert === undefined) return { type: 'ok', value: autoCertificate(config, kind) };
   if (cert === undefined || key === undefined)
-    return { type: 'error', message: `KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${cert ?? ''}]` };
+    return {
+      type: 'error',
+      message: `KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${cert ?? ''}]`,
+    };
   const [certificate, secret] = [textAt(files, cert), textAt(files, key)];
   if (certificate.type === 'error') return certificate;
   return secret.type === 'error' ? secret : readPair(certificate.value, secret.value);
@@ -101,10 +117,14 @@ export function refusePort(files: Files, config: MemberConfig, kind: PortKind): 
 }
 
 /** Unix seconds at a virtual time, by a clock that is off by so many µs. */
-export const secondsAt = ({ options: { epochMillis } }: SimState, at: number, offset: number): number =>
-  Math.floor((epochMillis + (at + offset) / 1000) / 1000);
+export const secondsAt = (
+  { options: { epochMillis } }: SimState,
+  at: number,
+  offset: number,
+): number => Math.floor((epochMillis + (at + offset) / 1000) / 1000);
 
-export const libraryOf = ({ profile }: MemberConfig): TlsServer['library'] => (isFrom(profile, '3.5') ? 'go' : 'go-1.19');
+export const libraryOf = ({ profile }: MemberConfig): TlsServer['library'] =>
+  isFrom(profile, '3.5') ? 'go' : 'go-1.19';
 
 /** What a member brings to its peers. */
 export function peerPort(
@@ -139,7 +159,12 @@ export function serverAt(core: SimState, slot: SimMember, kind: PortKind, now: n
   return {
     library: libraryOf(config),
     certificate: own.type === 'ok' ? own.value : own.message,
-    authorities: port.asksClients || port.authorities !== undefined ? (others.type === 'ok' ? others.value : []) : undefined,
+    authorities:
+      port.asksClients || port.authorities !== undefined
+        ? others.type === 'ok'
+          ? others.value
+          : []
+        : undefined,
     now,
   };
 }
@@ -153,7 +178,11 @@ export interface Complaint {
 export type Greeting =
   /** `client`: the name in the certificate that a member goes by, '' for none. */
   | { readonly type: 'ok'; readonly client: string }
-  | { readonly type: 'refused'; readonly why: ConnectionFailure; readonly complaint: Complaint | undefined };
+  | {
+      readonly type: 'refused';
+      readonly why: ConnectionFailure;
+      readonly complaint: Complaint | undefined;
+    };
 
 const OK: Greeting = { type: 'ok', client: '' };
 /** Ports of clients, as Linux gives them. */
@@ -161,7 +190,12 @@ const FIRST_PORT = 32_768;
 const PORTS = 28_232;
 
 /** @param number of the connection, which has a port of its own */
-export function complain(kind: PortKind, number: number, host: string, error: string): Complaint | undefined {
+export function complain(
+  kind: PortKind,
+  number: number,
+  host: string,
+  error: string,
+): Complaint | undefined {
   if (error === '') return undefined;
   const address = `127.0.0.1:${FIRST_PORT + ((number * 14) % PORTS)}`;
   const fields = { 'remote-addr': address, 'server-name': isAddress(host) ? '' : host, error };
@@ -177,7 +211,11 @@ interface Caller {
 }
 
 /** How a member takes the connection of a program. */
-export function greet(core: SimState, slot: SimMember, { clock, endpoint, connection, call }: Caller): Greeting {
+export function greet(
+  core: SimState,
+  slot: SimMember,
+  { clock, endpoint, connection, call }: Caller,
+): Greeting {
   if (connection === undefined) return OK;
   const at = urlAt(slot.config, endpoint);
   const kind = at?.kind === 'peer' ? 'peer' : 'client';
@@ -185,12 +223,26 @@ export function greet(core: SimState, slot: SimMember, { clock, endpoint, connec
   const isSecure = at !== undefined && at.url.startsWith('https://') && hasFiles(port);
   const host = hostOf(endpoint);
   if (connection === 'plain')
-    return isSecure ? { type: 'refused', why: AT_TLS_PORT, complaint: complain(kind, call, '', NO_HANDSHAKE) } : OK;
+    return isSecure
+      ? { type: 'refused', why: AT_TLS_PORT, complaint: complain(kind, call, '', NO_HANDSHAKE) }
+      : OK;
   if (!isSecure)
-    return { type: 'refused', why: atPlainPort(connection.library, endpoint.replace(/^https:\/\//, '')), complaint: undefined };
+    return {
+      type: 'refused',
+      why: atPlainPort(connection.library, endpoint.replace(/^https:\/\//, '')),
+      complaint: undefined,
+    };
   const server = serverAt(core, slot, kind, secondsAt(core, core.now, slot.clock.offset));
-  const shaken = shakeHands({ ...connection, host, now: secondsAt(core, core.now, clock.offset) }, server);
-  if (shaken.type === 'failed') return { type: 'refused', why: shaken.client, complaint: complain(kind, call, host, shaken.server) };
+  const shaken = shakeHands(
+    { ...connection, host, now: secondsAt(core, core.now, clock.offset) },
+    server,
+  );
+  if (shaken.type === 'failed')
+    return {
+      type: 'refused',
+      why: shaken.client,
+      complaint: complain(kind, call, host, shaken.server),
+    };
   return { type: 'ok', client: port.asksClients ? (shaken.client?.subject.common ?? '') : '' };
 }
 
@@ -202,5 +254,7 @@ export function plainPort(
   if (connection === undefined || connection === 'plain') return {};
   const address = endpoint.replace(/^https:\/\//, '');
   const slot = core.slots[memberAt(core.slots, address) - 1];
-  return slot !== undefined && isRunning(slot) ? { why: atPlainPort(connection.library, address) } : {};
+  return slot !== undefined && isRunning(slot)
+    ? { why: atPlainPort(connection.library, address) }
+    : {};
 }

@@ -9,7 +9,14 @@ import { millis, type EventId, type NodeId } from '#base/brand.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import { peerComplaints, refusePeers } from '#sim/network/peer-tls.ts';
 import type { SimEvent, CallItem, InFlightMessage, Loss } from '#sim/state/event-queue.ts';
-import { HELD_MAX, drawLatency, isClient, sendMicros, toGrid, type Link } from '#sim/state/links.ts';
+import {
+  HELD_MAX,
+  drawLatency,
+  isClient,
+  sendMicros,
+  toGrid,
+  type Link,
+} from '#sim/state/links.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
@@ -23,7 +30,11 @@ const isPeerDead = (slot: SimMember): boolean => slot.life === 'dead' || slot.li
 
 /** One way of a link, drawn. */
 function latencyOf(core: SimState, link: Link): number {
-  const range = link.latency ?? (isClient(link.from) || isClient(link.to) ? core.options.clientLatency : core.options.peerLatency);
+  const range =
+    link.latency ??
+    (isClient(link.from) || isClient(link.to)
+      ? core.options.clientLatency
+      : core.options.peerLatency);
   return Math.max(1, drawLatency(range, link.random));
 }
 
@@ -34,7 +45,12 @@ const arrivalAfter = (core: SimState, micros: number): number => toGrid(core.now
 export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage): void {
   const to = core.slotById.get(out.to) ?? listenerFor(core, from, out.to);
   if (to === undefined) {
-    core.events.emit('message-lost', nowOf(core), out.event, { from: from.actor, to: 0, sent: out.event, reason: 'dead' });
+    core.events.emit('message-lost', nowOf(core), out.event, {
+      from: from.actor,
+      to: 0,
+      sent: out.event,
+      reason: 'dead',
+    });
     return;
   }
   const link = core.links.get(from.actor, to.actor);
@@ -43,7 +59,11 @@ export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage
   // applied twice.
   const mayDouble = link.duplicate > 0 && out.kind !== 'MsgProp';
   if (mayDouble && link.random.nextFloat() < link.duplicate && first === undefined) {
-    core.events.emit('message-duplicated', nowOf(core), out.event, { from: from.actor, to: to.actor, sent: out.event });
+    core.events.emit('message-duplicated', nowOf(core), out.event, {
+      from: from.actor,
+      to: to.actor,
+      sent: out.event,
+    });
     schedulePeer(core, link, to, out);
   }
 }
@@ -56,9 +76,17 @@ function listenerFor(core: SimState, from: SimMember, id: NodeId): SimMember | u
   return slot !== from && slot !== undefined && isRunning(slot) ? slot : undefined;
 }
 
-function schedulePeer(core: SimState, link: Link, to: SimMember, out: OutMessage): Loss | undefined {
+function schedulePeer(
+  core: SimState,
+  link: Link,
+  to: SimMember,
+  out: OutMessage,
+): Loss | undefined {
   const snapshot = out.kind === 'MsgSnap';
-  let arrivesAt = arrivalAfter(core, latencyOf(core, link) + sendMicros(link, core.now, out.message.length, snapshot));
+  let arrivesAt = arrivalAfter(
+    core,
+    latencyOf(core, link) + sendMicros(link, core.now, out.message.length, snapshot),
+  );
   if (link.reorder > 0 && link.random.nextFloat() < link.reorder) {
     arrivesAt = toGrid(arrivesAt + 2 * latencyOf(core, link)); // leaves the stream: later messages may overtake it
   } else if (snapshot) {
@@ -67,16 +95,31 @@ function schedulePeer(core: SimState, link: Link, to: SimMember, out: OutMessage
     arrivesAt = link.lastArrival = Math.max(arrivesAt, link.lastArrival);
   }
   const lost = lossOf(core, link, to);
-  const flight: InFlightMessage = { from: link.from, to: link.to, kind: out.kind, sent: out.event, sentAt: core.now, arrivesAt, lost };
-  core.agenda.add(lost === undefined ? arrivesAt : lossTime(flight, lost), { type: 'peer', flight, message: out.message });
+  const flight: InFlightMessage = {
+    from: link.from,
+    to: link.to,
+    kind: out.kind,
+    sent: out.event,
+    sentAt: core.now,
+    arrivesAt,
+    lost,
+  };
+  core.agenda.add(lost === undefined ? arrivesAt : lossTime(flight, lost), {
+    type: 'peer',
+    flight,
+    message: out.message,
+  });
   return lost;
 }
 
 function lossOf(core: SimState, link: Link, to: SimMember): Loss | undefined {
-  if (link.loss > 0 && link.random.nextFloat() < link.loss) return { at: 0.3 + 0.4 * link.random.nextFloat(), reason: 'loss' };
+  if (link.loss > 0 && link.random.nextFloat() < link.loss)
+    return { at: 0.3 + 0.4 * link.random.nextFloat(), reason: 'loss' };
   if (core.links.isBlocked(link)) return { at: CUT_AT, reason: 'cut' };
   if (isPeerDead(to)) return { at: 1, reason: 'dead' };
-  return refusePeers(core, simMemberOf(core, link.from), to) === undefined ? undefined : { at: 1, reason: 'tls' };
+  return refusePeers(core, simMemberOf(core, link.from), to) === undefined
+    ? undefined
+    : { at: 1, reason: 'tls' };
 }
 
 const lossTime = (flight: InFlightMessage, lost: Loss): number =>
@@ -84,7 +127,12 @@ const lossTime = (flight: InFlightMessage, lost: Loss): number =>
 
 /** A message did not get there: the trace, and what the sender notices. */
 export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss['reason']): void {
-  const cause = core.events.emit('message-lost', nowOf(core), flight.sent, { from: flight.from, to: flight.to, sent: flight.sent, reason });
+  const cause = core.events.emit('message-lost', nowOf(core), flight.sent, {
+    from: flight.from,
+    to: flight.to,
+    sent: flight.sent,
+    reason,
+  });
   if (isClient(flight.from) || isClient(flight.to)) return;
   const peer = simMemberOf(core, flight.to).status?.id;
   if (peer === undefined) return;
@@ -99,15 +147,18 @@ export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss
       ok: false,
       cause,
     });
-  else if (refused) core.agenda.add(back, { type: 'unreachable', member: flight.from, peer, cause });
+  else if (refused)
+    core.agenda.add(back, { type: 'unreachable', member: flight.from, peer, cause });
 }
 
 /** Two members whose certificates do not fit say so in their logs. */
 function complainOf(core: SimState, flight: InFlightMessage, cause: EventId): void {
   const { from, to } = peerComplaints(core, flight);
   const [sender, receiver] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
-  if (from !== undefined && sender.life === 'up') sender.inbox.push({ type: 'complaint', ...from, cause });
-  if (to !== undefined && receiver.life === 'up') receiver.inbox.push({ type: 'complaint', ...to, cause });
+  if (from !== undefined && sender.life === 'up')
+    sender.inbox.push({ type: 'complaint', ...from, cause });
+  if (to !== undefined && receiver.life === 'up')
+    receiver.inbox.push({ type: 'complaint', ...to, cause });
 }
 
 /** A snapshot got there: its sender hears of it one latency later. */
@@ -126,25 +177,50 @@ const KIND_OF_ITEM = {
   'call-half-close': 'half-close',
   'call-cancel': 'cancel',
 } as const;
-const KIND_OF_REPLY = { message: 'reply', end: 'end', 'http-head': 'reply', 'http-body': 'reply' } as const;
+const KIND_OF_REPLY = {
+  message: 'reply',
+  end: 'end',
+  'http-head': 'reply',
+  'http-body': 'reply',
+} as const;
 
 /** A piece of a call leaves a client. */
-export function sendCallItem(core: SimState, client: number, member: number, item: CallItem, sent: EventId): void {
-  sendSegment(core, core.links.get(client, member), KIND_OF_ITEM[item.type], bytesOf(item), sent, (flight) => ({
-    type: 'call',
-    flight,
-    item,
-  }));
+export function sendCallItem(
+  core: SimState,
+  client: number,
+  member: number,
+  item: CallItem,
+  sent: EventId,
+): void {
+  sendSegment(
+    core,
+    core.links.get(client, member),
+    KIND_OF_ITEM[item.type],
+    bytesOf(item),
+    sent,
+    (flight) => ({
+      type: 'call',
+      flight,
+      item,
+    }),
+  );
 }
 
 /** A piece of an answer leaves a member. */
 export function sendReply(core: SimState, from: SimMember, reply: Reply): void {
   if (!core.clients.has(reply.id.client)) return;
-  sendSegment(core, core.links.get(from.actor, reply.id.client), KIND_OF_REPLY[reply.type], bytesOf(reply), reply.event, (flight) => ({
-    type: 'reply',
-    flight,
-    reply,
-  }));
+  sendSegment(
+    core,
+    core.links.get(from.actor, reply.id.client),
+    KIND_OF_REPLY[reply.type],
+    bytesOf(reply),
+    reply.event,
+    (flight) => ({
+      type: 'reply',
+      flight,
+      reply,
+    }),
+  );
 }
 
 /** Bytes of a call or an answer without what carries it. */
@@ -161,7 +237,15 @@ function sendSegment(
   let latency = latencyOf(core, link) + sendMicros(link, core.now, bytes, false);
   if (link.loss > 0 && link.random.nextFloat() < link.loss) latency += RETRANSMIT_MICROS;
   const arrivesAt = (link.lastArrival = Math.max(arrivalAfter(core, latency), link.lastArrival));
-  const flight: InFlightMessage = { from: link.from, to: link.to, kind, sent, sentAt: core.now, arrivesAt, lost: undefined };
+  const flight: InFlightMessage = {
+    from: link.from,
+    to: link.to,
+    kind,
+    sent,
+    sentAt: core.now,
+    arrivesAt,
+    lost: undefined,
+  };
   if (core.links.isBlocked(link)) hold(core, link, item(flight), flight);
   else core.agenda.add(arrivesAt, item(flight));
 }
@@ -172,8 +256,10 @@ function sendSegment(
  * @returns whether it is kept
  */
 function keep(core: SimState, link: Link, item: SimEvent): boolean {
-  if (link.held.length >= HELD_MAX && link.held.length % HELD_MAX === 0) link.held = link.held.filter((held) => !isOver(core, held));
-  const isRequest = item.type === 'call' && item.item.type !== 'call-read' && item.item.type !== 'call-cancel';
+  if (link.held.length >= HELD_MAX && link.held.length % HELD_MAX === 0)
+    link.held = link.held.filter((held) => !isOver(core, held));
+  const isRequest =
+    item.type === 'call' && item.item.type !== 'call-read' && item.item.type !== 'call-cancel';
   if (isRequest && link.held.length >= HELD_MAX) return false;
   link.held.push(item);
   return true;
@@ -181,13 +267,17 @@ function keep(core: SimState, link: Link, item: SimEvent): boolean {
 
 /** An answer to a call that its client has given up. */
 const isOver = (core: SimState, item: SimEvent): boolean =>
-  item.type === 'reply' && core.clients.get(item.reply.id.client)?.calls.has(item.reply.id.call) !== true;
+  item.type === 'reply' &&
+  core.clients.get(item.reply.id.client)?.calls.has(item.reply.id.call) !== true;
 
 /** Keeps a segment for when the link is mended, and lets it be seen to go down. */
 function hold(core: SimState, link: Link, item: SimEvent, flight: InFlightMessage): void {
   const fits = keep(core, link, item);
   const lost: Loss = { at: CUT_AT, reason: fits ? 'cut' : 'dropped' };
-  core.agenda.add(Math.max(core.now, lossTime(flight, lost)), { type: 'swallowed', flight: { ...flight, lost } });
+  core.agenda.add(Math.max(core.now, lossTime(flight, lost)), {
+    type: 'swallowed',
+    flight: { ...flight, lost },
+  });
 }
 
 /** The connection of a call is gone: its client hears of it one latency later, after what is already on the way. */
@@ -201,7 +291,14 @@ export function sendBreak(
   why?: ConnectionFailure,
 ): void {
   const link = core.links.get(member, client);
-  const item: SimEvent = { type: 'call-failed', client, call, reason, cause, ...(why === undefined ? {} : { why }) };
+  const item: SimEvent = {
+    type: 'call-failed',
+    client,
+    call,
+    reason,
+    cause,
+    ...(why === undefined ? {} : { why }),
+  };
   if (core.links.isBlocked(link)) {
     keep(core, link, item);
     return;
@@ -223,9 +320,15 @@ export function settleLinks(core: SimState): void {
     if (flight.lost !== undefined || !core.links.isBlocked(link) || core.now > middle) return entry;
     if (item.type !== 'peer') {
       keep(core, link, item);
-      return { at: middle, item: { type: 'swallowed', flight: { ...flight, lost: { at: CUT_AT, reason: 'cut' } } } };
+      return {
+        at: middle,
+        item: { type: 'swallowed', flight: { ...flight, lost: { at: CUT_AT, reason: 'cut' } } },
+      };
     }
-    return { at: middle, item: { ...item, flight: { ...flight, lost: { at: CUT_AT, reason: 'cut' } } } };
+    return {
+      at: middle,
+      item: { ...item, flight: { ...flight, lost: { at: CUT_AT, reason: 'cut' } } },
+    };
   });
   for (const link of core.links.all()) {
     if (link.held.length === 0 || core.links.isBlocked(link)) continue;
@@ -236,9 +339,20 @@ export function settleLinks(core: SimState): void {
 }
 
 function resume(core: SimState, link: Link, item: SimEvent): void {
-  const arrivesAt = (link.lastArrival = Math.max(arrivalAfter(core, latencyOf(core, link)), link.lastArrival));
-  if (item.type === 'call') core.agenda.add(arrivesAt, { ...item, flight: { ...item.flight, sentAt: core.now, arrivesAt } });
-  else if (item.type === 'reply') core.agenda.add(arrivesAt, { ...item, flight: { ...item.flight, sentAt: core.now, arrivesAt } });
+  const arrivesAt = (link.lastArrival = Math.max(
+    arrivalAfter(core, latencyOf(core, link)),
+    link.lastArrival,
+  ));
+  if (item.type === 'call')
+    core.agenda.add(arrivesAt, {
+      ...item,
+      flight: { ...item.flight, sentAt: core.now, arrivesAt },
+    });
+  else if (item.type === 'reply')
+    core.agenda.add(arrivesAt, {
+      ...item,
+      flight: { ...item.flight, sentAt: core.now, arrivesAt },
+    });
   else core.agenda.add(arrivesAt, item);
 }
 
@@ -246,7 +360,11 @@ function resume(core: SimState, link: Link, item: SimEvent): void {
 export function loseInbound(core: SimState, member: number): void {
   core.agenda.rewrite((entry) => {
     const { item } = entry;
-    if (item.type !== 'peer' || item.flight.to !== member || item.flight.lost !== undefined) return entry;
-    return { at: entry.at, item: { ...item, flight: { ...item.flight, lost: { at: 1, reason: 'dead' } } } };
+    if (item.type !== 'peer' || item.flight.to !== member || item.flight.lost !== undefined)
+      return entry;
+    return {
+      at: entry.at,
+      item: { ...item, flight: { ...item.flight, lost: { at: 1, reason: 'dead' } } },
+    };
   });
 }

@@ -25,12 +25,15 @@ const JUMP_MICROS_MAX = 10 * 366 * 86_400 * 1_000_000;
 /** UTF-16 units of why a member crashed. */
 export const CRASH_REASON_MAX = 300;
 const text = v.pipe(v.string(), v.maxLength(TEXT_MAX));
-const onNodes = <const T extends string>(type: T) => v.object({ type: v.literal(type), nodes: refs });
+const onNodes = <const T extends string>(type: T) =>
+  v.object({ type: v.literal(type), nodes: refs });
 
 /** Names of variables that a shell can set. */
 const env = v.pipe(
   v.record(v.pipe(v.string(), v.regex(/^\w{1,256}$/, 'not a name of a variable')), text),
-  v.transform((variables) => Object.fromEntries(Object.entries(variables).sort(([a], [b]) => (a < b ? -1 : 1)))),
+  v.transform((variables) =>
+    Object.fromEntries(Object.entries(variables).sort(([a], [b]) => (a < b ? -1 : 1))),
+  ),
 );
 
 const commands = v.variant('type', [
@@ -46,7 +49,11 @@ const commands = v.variant('type', [
     nodes: refs,
     reason: v.exactOptional(v.pipe(v.string(), v.minLength(1), v.maxLength(CRASH_REASON_MAX))),
   }),
-  v.object({ type: v.literal('restart'), nodes: refs, etcd: v.exactOptional(v.picklist(PROFILES)) }),
+  v.object({
+    type: v.literal('restart'),
+    nodes: refs,
+    etcd: v.exactOptional(v.picklist(PROFILES)),
+  }),
   v.object({ type: v.literal('launch'), flags: launchFlagsSchema }),
   v.object({ type: v.literal('start-member'), node: ref, changes: launchChangesSchema }),
   onNodes('freeze'),
@@ -55,7 +62,10 @@ const commands = v.variant('type', [
   onNodes('trim'),
   onNodes('isolate'),
   v.object({ type: v.literal('timeout'), nodes: refs, stepDown: v.exactOptional(v.literal(true)) }),
-  v.object({ type: v.literal('partition'), sides: v.pipe(v.array(refs), v.minLength(1), v.maxLength(16)) }),
+  v.object({
+    type: v.literal('partition'),
+    sides: v.pipe(v.array(refs), v.minLength(1), v.maxLength(16)),
+  }),
   v.object({ type: v.literal('heal'), all: v.exactOptional(v.literal(true)) }),
   v.object({
     type: v.literal('link'),
@@ -68,7 +78,9 @@ const commands = v.variant('type', [
       loss: v.exactOptional(chance),
       duplicate: v.exactOptional(chance),
       reorder: v.exactOptional(chance),
-      bandwidth: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(1e15))),
+      bandwidth: v.exactOptional(
+        v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(1e15)),
+      ),
     }),
   }),
   v.object({
@@ -81,14 +93,23 @@ const commands = v.variant('type', [
       failFsync: v.exactOptional(v.boolean()),
       tear: v.exactOptional(v.union([bytes, v.literal(false)])),
       corrupt: v.exactOptional(v.union([bytes, v.literal('random')])),
-      corruptFile: v.exactOptional(v.pipe(v.string(), v.regex(DATA_FILE, 'no file of a data directory'))),
+      corruptFile: v.exactOptional(
+        v.pipe(v.string(), v.regex(DATA_FILE, 'no file of a data directory')),
+      ),
     }),
   }),
   v.object({
     type: v.literal('clock'),
     nodes: refs,
     rate: v.exactOptional(v.pipe(v.number(), v.minValue(0.01), v.maxValue(100))),
-    jumpMicros: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(-JUMP_MICROS_MAX), v.maxValue(JUMP_MICROS_MAX))),
+    jumpMicros: v.exactOptional(
+      v.pipe(
+        v.number(),
+        v.safeInteger(),
+        v.minValue(-JUMP_MICROS_MAX),
+        v.maxValue(JUMP_MICROS_MAX),
+      ),
+    ),
   }),
   v.object({ type: v.literal('timers'), nodes: refs, mode: v.picklist(['align', 'spread']) }),
   v.object({ type: v.literal('client'), client: ref, retry: v.picklist(['none', 'blind']) }),
@@ -106,7 +127,11 @@ const commands = v.variant('type', [
     v.transform(({ columns, ...others }) => ({ ...others, stdin: others.stdin, columns })),
   ),
   v.object({ type: v.literal('stdin'), process: processName, data: text, end: v.boolean() }),
-  v.object({ type: v.literal('signal'), process: processName, signal: v.picklist(['INT', 'TERM', 'KILL']) }),
+  v.object({
+    type: v.literal('signal'),
+    process: processName,
+    signal: v.picklist(['INT', 'TERM', 'KILL']),
+  }),
   v.object({
     type: v.literal('file'),
     action: v.picklist(['write', 'append', 'remove', 'mkdir', 'rename']),
@@ -127,7 +152,10 @@ const commands = v.variant('type', [
       does: v.picklist(DECISIONS),
       index: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     }),
-    v.check(({ does, index }) => takesIndex(does) === (index !== undefined), 'an index is said with commit, and with nothing else'),
+    v.check(
+      ({ does, index }) => takesIndex(does) === (index !== undefined),
+      'an index is said with commit, and with nothing else',
+    ),
   ),
 ]) satisfies v.GenericSchema<unknown, SimCommand>;
 
@@ -137,7 +165,8 @@ const DEPTH_MAX = 8;
 /** A copy without undefined fields and without -0, which JSON writes as 0. */
 function tidied(value: unknown, depth = 0): unknown {
   if (typeof value === 'number') return value + 0;
-  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value) || depth > DEPTH_MAX) return value;
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value) || depth > DEPTH_MAX)
+    return value;
   if (Array.isArray(value)) return value.map((item) => tidied(item, depth + 1));
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
   return Object.fromEntries(fields.map(([name, field]) => [name, tidied(field, depth + 1)]));
@@ -160,7 +189,9 @@ export const simCommandSchema = v.pipe(
 /** A command in the form in which it is recorded, or why none can be: which field, and what is wrong with it. */
 export function canonicalCommand(
   command: SimCommand,
-): { readonly type: 'ok'; readonly command: SimCommand } | { readonly type: 'error'; readonly message: string } {
+):
+  | { readonly type: 'ok'; readonly command: SimCommand }
+  | { readonly type: 'error'; readonly message: string } {
   if (canonical.has(command)) return { type: 'ok', command };
   const parsed = v.safeParse(simCommandSchema, command);
   if (parsed.success) return { type: 'ok', command: parsed.output };

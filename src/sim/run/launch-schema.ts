@@ -13,7 +13,8 @@ const TEXT_MAX = 256;
 const URLS_MAX = 8;
 const CLUSTER_MAX = 32;
 
-const whole = (min: number, max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
+const whole = (min: number, max: number) =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 const optional = v.exactOptional;
 const name = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, 'not a name'));
 const text = v.pipe(v.string(), v.minLength(1), v.maxLength(TEXT_MAX));
@@ -26,7 +27,10 @@ const serverSettings = v.object({
     v.variant('mode', [
       v.object({ mode: v.literal('off') }),
       v.object({ mode: v.literal('periodic'), retentionMicros: whole(1000, LONG_MICROS) }),
-      v.object({ mode: v.literal('revision'), retentionRevisions: whole(1, Number.MAX_SAFE_INTEGER) }),
+      v.object({
+        mode: v.literal('revision'),
+        retentionRevisions: whole(1, Number.MAX_SAFE_INTEGER),
+      }),
     ]),
   ),
   leaseCheckpoint: optional(v.boolean()),
@@ -82,7 +86,13 @@ export const launchFlagsSchema = v.object({
   listenPeerUrls: optional(urls),
   clientUrls: optional(urls),
   listenClientUrls: optional(urls),
-  initialCluster: optional(v.pipe(v.array(v.object({ name: text, peerUrls: urls })), v.minLength(1), v.maxLength(CLUSTER_MAX))),
+  initialCluster: optional(
+    v.pipe(
+      v.array(v.object({ name: text, peerUrls: urls })),
+      v.minLength(1),
+      v.maxLength(CLUSTER_MAX),
+    ),
+  ),
   initialClusterToken: optional(text),
   initialClusterState: optional(v.picklist(['new', 'existing'])),
   forceNewCluster: optional(v.boolean()),
@@ -90,7 +100,7 @@ export const launchFlagsSchema = v.object({
 }) satisfies v.GenericSchema<unknown, LaunchFlags>;
 
 /** Changes of a `start-member`. */
-export const launchChangesSchema = v.object({ ...settings, forceNewCluster: optional(v.boolean()) }) satisfies v.GenericSchema<
-  unknown,
-  LaunchSettings
->;
+export const launchChangesSchema = v.object({
+  ...settings,
+  forceNewCluster: optional(v.boolean()),
+}) satisfies v.GenericSchema<unknown, LaunchSettings>;

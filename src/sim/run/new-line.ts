@@ -6,8 +6,13 @@ import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 export function newLine(seed: number, options: RunOptions): string {
   const base = defaultRunOptions(options.profile);
   const flags: string[] = [];
-  const add = <K extends keyof RunOptions>(name: K, flag: string, text: (value: RunOptions[K]) => string): void => {
-    if (JSON.stringify(options[name]) !== JSON.stringify(base[name])) flags.push(`--${flag}=${text(options[name])}`);
+  const add = <K extends keyof RunOptions>(
+    name: K,
+    flag: string,
+    text: (value: RunOptions[K]) => string,
+  ): void => {
+    if (JSON.stringify(options[name]) !== JSON.stringify(base[name]))
+      flags.push(`--${flag}=${text(options[name])}`);
   };
   const range = (r: LatencyRange): string => `${timeText(r.minMicros)}..${timeText(r.maxMicros)}`;
   add('preVote', 'prevote', String);
@@ -30,5 +35,11 @@ export function newLine(seed: number, options: RunOptions): string {
   add('snapshotLatency', 'snapshot-latency', range);
   add('epochMillis', 'epoch', String);
   add('broken', 'break', (rules) => rules.join(','));
-  return ['play new', `--nodes ${options.nodes}`, `--seed ${seed}`, `--profile ${options.profile}`, ...flags].join(' ');
+  return [
+    'play new',
+    `--nodes ${options.nodes}`,
+    `--seed ${seed}`,
+    `--profile ${options.profile}`,
+    ...flags,
+  ].join(' ');
 }

@@ -9,7 +9,13 @@ import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import type { LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
+import {
+  DEFAULT_PROFILE,
+  isFrom,
+  profileOf,
+  PROFILES,
+  type EtcdVersion,
+} from '#base/etcd-version.ts';
 
 export interface RunOptions {
   readonly profile: EtcdVersion;
@@ -56,7 +62,10 @@ export interface RunOptions {
 
 /** 2024-01-01T00:00:00Z. */
 const EPOCH_MILLIS = 1_704_067_200_000;
-const range = (minMs: number, maxMs: number): LatencyRange => ({ minMicros: millis(minMs), maxMicros: millis(maxMs) });
+const range = (minMs: number, maxMs: number): LatencyRange => ({
+  minMicros: millis(minMs),
+  maxMicros: millis(maxMs),
+});
 
 /** The defaults of a profile: 3.5 switched PreVote on, 3.6 takes snapshots more often. */
 export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOptions {
@@ -85,7 +94,8 @@ export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOp
   };
 }
 
-const whole = (min: number, max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
+const whole = (min: number, max: number) =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 /** Ports of nine members lie above it. */
 const CLIENT_PORT_MAX = 64_000;
 const LATENCY_MICROS_MAX = 60 * MICROS_PER_SECOND;
@@ -128,11 +138,17 @@ export const runOptionsSchema = v.pipe(
     newerGateway: v.exactOptional(v.literal(true)),
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
   }),
-  v.check((o) => o.electionMicros >= 5 * o.heartbeatMicros, 'the election timeout must be at least five heartbeats (etcd refuses less)'),
+  v.check(
+    (o) => o.electionMicros >= 5 * o.heartbeatMicros,
+    'the election timeout must be at least five heartbeats (etcd refuses less)',
+  ),
 );
 
 /** Fills in what `play new` did not say. Its values were checked when the line was read. */
-export function optionsFromInput(input: RunOptionsInput): { readonly seed: number; readonly options: RunOptions } {
+export function optionsFromInput(input: RunOptionsInput): {
+  readonly seed: number;
+  readonly options: RunOptions;
+} {
   const base = defaultRunOptions(profileOf(input.profile));
   const heartbeatMicros = input.heartbeatMicros ?? base.heartbeatMicros;
   return {
@@ -174,9 +190,18 @@ const PORT_STEP = 100;
 
 /** Name and addresses of the member of a number in a cluster of `nodes`. */
 export function placeOf(number: number, nodes: number): Place {
-  if (nodes === 1) return { name: 'default', peerUrls: ['http://localhost:2380'], clientUrls: ['http://localhost:2379'] };
+  if (nodes === 1)
+    return {
+      name: 'default',
+      peerUrls: ['http://localhost:2380'],
+      clientUrls: ['http://localhost:2379'],
+    };
   const shift = PORT_STEP * (number - 1);
-  return { name: `etcd-${number}`, peerUrls: [`http://127.0.0.1:${2380 + shift}`], clientUrls: [`http://127.0.0.1:${2379 + shift}`] };
+  return {
+    name: `etcd-${number}`,
+    peerUrls: [`http://127.0.0.1:${2380 + shift}`],
+    clientUrls: [`http://127.0.0.1:${2379 + shift}`],
+  };
 }
 
 /** What tells one member from another. */
@@ -187,7 +212,10 @@ type MemberPlace = Place & { readonly listenClientUrls?: readonly string[] } & P
 
 /** The settings that a run's options name; nothing where all are etcd's own. */
 function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 'settings'> {
-  const settings = { ...(enableV2 ? { enableV2 } : {}), ...(newerGateway === true ? { newerGateway } : {}) };
+  const settings = {
+    ...(enableV2 ? { enableV2 } : {}),
+    ...(newerGateway === true ? { newerGateway } : {}),
+  };
   return Object.keys(settings).length === 0 ? {} : { settings };
 }
 

@@ -8,8 +8,11 @@ export const LINES_MAX = 100_000;
 
 /** Returns why a scenario file with this text could not be read back, or undefined if it can. */
 export function whyUnreadable(script: string): string | undefined {
-  if (!fitsInFile(script)) return `a scenario file can have at most ${FILE_BYTES_MAX / 1024 / 1024} MiB`;
+  if (!fitsInFile(script))
+    return `a scenario file can have at most ${FILE_BYTES_MAX / 1024 / 1024} MiB`;
   const lines = script.split('\n');
   if (lines.length > LINES_MAX) return `a scenario file can have at most ${LINES_MAX} lines`;
-  return lines.some((line) => line.length > LINE_LENGTH_MAX) ? `a line can have at most ${LINE_LENGTH_MAX} characters` : undefined;
+  return lines.some((line) => line.length > LINE_LENGTH_MAX)
+    ? `a line can have at most ${LINE_LENGTH_MAX} characters`
+    : undefined;
 }

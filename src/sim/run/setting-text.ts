@@ -7,7 +7,9 @@ import type { LatencyRange } from '#terminal/sim-command.ts';
 type Setting = LatencyRange | number | boolean | string | undefined;
 
 const valueText = (value: Exclude<Setting, undefined>): string =>
-  typeof value === 'object' ? `${value.spiky === true ? 'spiky:' : ''}${value.minMicros}..${value.maxMicros}us` : `${value}`;
+  typeof value === 'object'
+    ? `${value.spiky === true ? 'spiky:' : ''}${value.minMicros}..${value.maxMicros}us`
+    : `${value}`;
 
 export const settingText = <T extends { readonly [K in keyof T]: Setting }>(settings: T): string =>
   Object.entries<Setting>(settings)

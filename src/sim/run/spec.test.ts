@@ -5,7 +5,13 @@ import { parsePlay } from '#terminal/play/play-command.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { defaultRunOptions, memberConfigs, optionsFromInput } from '#sim/run/options.ts';
-import { decodeRunSpec, encodeRunSpec, newRunSpec, validateRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import {
+  decodeRunSpec,
+  encodeRunSpec,
+  newRunSpec,
+  validateRunSpec,
+  type RunSpec,
+} from '#sim/run/spec.ts';
 
 const spec: RunSpec = {
   ...newRunSpec(12345, { ...defaultRunOptions('3.4.23'), nodes: 5 }),
@@ -43,7 +49,11 @@ describe('a run as data', () => {
   });
 
   it('keeps the options of a new cluster in their order, which is part of its trace', () => {
-    const { options } = optionsFromInput({ enableV2: true, clientPort: 3000, broken: ['vote-twice'] });
+    const { options } = optionsFromInput({
+      enableV2: true,
+      clientPort: 3000,
+      broken: ['vote-twice'],
+    });
     const read = decodeRunSpec(encodeRunSpec(newRunSpec(1, options)));
     expect(read.type === 'ok' && encodePlain(read.spec.options as unknown as Serializable)).toEqual(
       encodePlain(options as unknown as Serializable),
@@ -62,8 +72,10 @@ describe('a run as data', () => {
     ];
     const played = lines.map((line) => {
       const words = playWords(line);
-      const parsed = words === undefined || 'type' in words ? undefined : parsePlay(words, undefined);
-      if (parsed?.type !== 'ok' || parsed.command.type !== 'world') throw new Error(`${line}: ${JSON.stringify(parsed)}`);
+      const parsed =
+        words === undefined || 'type' in words ? undefined : parsePlay(words, undefined);
+      if (parsed?.type !== 'ok' || parsed.command.type !== 'world')
+        throw new Error(`${line}: ${JSON.stringify(parsed)}`);
       return parsed.command.command;
     });
     const commands = [...spec.commands, ...played.map((command) => ({ at: 9, command }))];
@@ -75,7 +87,10 @@ describe('a run as data', () => {
       if (again.type === 'error') throw new Error(`${again.where} ${again.message}`);
       expect(again.spec.commands).toHaveLength(commands.length);
       for (const [i, { command }] of again.spec.commands.entries())
-        expect([command, encodePlain(command as unknown as Serializable)]).toEqual([commands[i]?.command, bytes[i]]); // as above
+        expect([command, encodePlain(command as unknown as Serializable)]).toEqual([
+          commands[i]?.command,
+          bytes[i],
+        ]); // as above
     }
   });
 
@@ -83,7 +98,9 @@ describe('a run as data', () => {
     expect(defaultRunOptions('3.4.23').preVote).toBe(false);
     expect(defaultRunOptions('3.5').preVote).toBe(true);
     const three = memberConfigs(1, defaultRunOptions());
-    expect(three.map((c) => [c.name, c.peerUrls[0], c.clientUrls[0], c.initialClusterToken])).toEqual([
+    expect(
+      three.map((c) => [c.name, c.peerUrls[0], c.clientUrls[0], c.initialClusterToken]),
+    ).toEqual([
       ['etcd-1', 'http://127.0.0.1:2380', 'http://127.0.0.1:2379', 'etcd-cluster-my'],
       ['etcd-2', 'http://127.0.0.1:2480', 'http://127.0.0.1:2479', 'etcd-cluster-my'],
       ['etcd-3', 'http://127.0.0.1:2580', 'http://127.0.0.1:2579', 'etcd-cluster-my'],
@@ -95,16 +112,24 @@ describe('a run as data', () => {
       clientUrls: ['http://localhost:2379'],
       initialClusterToken: 'etcd-cluster',
     });
-    expect(memberConfigs(1, { ...defaultRunOptions(), nodes: 7 }).at(-1)?.clientUrls).toEqual(['http://127.0.0.1:2979']);
+    expect(memberConfigs(1, { ...defaultRunOptions(), nodes: 7 }).at(-1)?.clientUrls).toEqual([
+      'http://127.0.0.1:2979',
+    ]);
     expect(optionsFromInput({ heartbeatMicros: 400_000 }).options.electionMicros).toBe(2_000_000);
   });
 
   it.each([
     ['options.nodes', { ...spec, options: { ...spec.options, nodes: 99 } }],
-    ['options.peerLatency', { ...spec, options: { ...spec.options, peerLatency: { minMicros: 5, maxMicros: 4 } } }],
+    [
+      'options.peerLatency',
+      { ...spec, options: { ...spec.options, peerLatency: { minMicros: 5, maxMicros: 4 } } },
+    ],
     ['options', { ...spec, options: { ...spec.options, electionMicros: 100_000 } }],
     ['seed', { ...spec, seed: -1 }],
-    ['commands.0.command.nodes', { ...spec, commands: [{ at: 0, command: { type: 'freeze', nodes: [] } }] }],
+    [
+      'commands.0.command.nodes',
+      { ...spec, commands: [{ at: 0, command: { type: 'freeze', nodes: [] } }] },
+    ],
     ['commands.0.command.type', { ...spec, commands: [{ at: 0, command: { type: 'explode' } }] }],
     [
       'commands',

@@ -9,7 +9,13 @@ import * as v from 'valibot';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
+import {
+  asPlain,
+  decodePlain,
+  encodePlain,
+  isPlainRecord,
+  type Serializable,
+} from '#base/serializable.ts';
 import { profileOf } from '#base/etcd-version.ts';
 import { simCommandSchema } from '#sim/run/command-schema.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
@@ -48,14 +54,27 @@ const specSchema = v.strictObject({
   seed: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   options: runOptionsSchema,
   commands: v.pipe(
-    v.array(v.strictObject({ at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)), command: simCommandSchema })),
+    v.array(
+      v.strictObject({
+        at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+        command: simCommandSchema,
+      }),
+    ),
     v.maxLength(COMMANDS_MAX),
-    v.check((list) => list.every((c, i) => c.at >= (list[i - 1]?.at ?? 0)), 'times of commands must not fall'),
+    v.check(
+      (list) => list.every((c, i) => c.at >= (list[i - 1]?.at ?? 0)),
+      'times of commands must not fall',
+    ),
   ),
 });
 
 /** A spec of the present engine without commands. */
-export const newRunSpec = (seed: number, options: RunOptions): RunSpec => ({ engine: ENGINE_VERSION, seed, options, commands: [] });
+export const newRunSpec = (seed: number, options: RunOptions): RunSpec => ({
+  engine: ENGINE_VERSION,
+  seed,
+  options,
+  commands: [],
+});
 
 /** Checks a spec that came from outside. */
 export function validateRunSpec(input: unknown): RunSpecResult {
@@ -72,7 +91,8 @@ export function validateRunSpec(input: unknown): RunSpecResult {
 
 /** The path to a field with a value that was left out on the way, because the schema has none of that name. */
 function unknownField(input: unknown, output: unknown): readonly string[] | undefined {
-  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return undefined;
+  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null)
+    return undefined;
   for (const [name, value] of Object.entries(input)) {
     if (value === undefined) continue;
     if (!Object.hasOwn(output, name)) return [name];
@@ -90,25 +110,39 @@ export function encodeRunSpec(spec: RunSpec): Bytes {
   const options: Record<string, Serializable> = { profile: spec.options.profile };
   for (const [name, value] of Object.entries(spec.options)) {
     const plain = value as Serializable; // every option is plain data
-    if (!equalBytes(encodePlain(plain), encodePlain(defaults.get(name) as Serializable))) options[name] = plain; // as above
+    if (!equalBytes(encodePlain(plain), encodePlain(defaults.get(name) as Serializable)))
+      options[name] = plain; // as above
   }
-  return encodePlain([FORMAT, spec.engine, spec.seed, options, spec.commands.map((c) => [c.at, asPlain(c.command)])]);
+  return encodePlain([
+    FORMAT,
+    spec.engine,
+    spec.seed,
+    options,
+    spec.commands.map((c) => [c.at, asPlain(c.command)]),
+  ]);
 }
 
 /** Reads {@link encodeRunSpec}'s bytes, or says what is wrong where. */
 export function decodeRunSpec(bytes: Bytes): RunSpecResult {
-  const failed = (message: string, where = ''): RunSpecResult => ({ type: 'error', where, message });
+  const failed = (message: string, where = ''): RunSpecResult => ({
+    type: 'error',
+    where,
+    message,
+  });
   let plain: Serializable;
   try {
     plain = decodePlain(bytes);
   } catch (error) {
-    if (error instanceof DecodeError || error instanceof SyntaxError) return failed(`not a run: ${error.message}`);
+    if (error instanceof DecodeError || error instanceof SyntaxError)
+      return failed(`not a run: ${error.message}`);
     throw error;
   }
   if (!Array.isArray(plain)) return failed('not a run: no list at the top');
   const [format, engine, seed, options, commands, ...more] = plain as readonly Serializable[]; // isArray forgets the items' type
   if (format !== FORMAT)
-    return failed(`format ${typeof format === 'number' ? format : typeof format} is not known, this page reads ${FORMAT}`);
+    return failed(
+      `format ${typeof format === 'number' ? format : typeof format} is not known, this page reads ${FORMAT}`,
+    );
   if (more.length > 0) return failed('more parts than a run has');
   if (!isPlainRecord(options)) return failed('must be an object', 'options');
   if (!Array.isArray(commands)) return failed('must be a list', 'commands');
@@ -118,5 +152,10 @@ export function decodeRunSpec(bytes: Bytes): RunSpecResult {
     const [at, command] = c as readonly Serializable[]; // as above
     return { at, command };
   });
-  return validateRunSpec({ engine, seed, options: { ...defaultRunOptions(profileOf(options['profile'])), ...options }, commands: timed });
+  return validateRunSpec({
+    engine,
+    seed,
+    options: { ...defaultRunOptions(profileOf(options['profile'])), ...options },
+    commands: timed,
+  });
 }

@@ -22,7 +22,10 @@ export interface CopiedKeys {
   readonly version: string;
 }
 
-export function copiedKeys({ keys, bytesMax, voters, version }: CopiedKeys): { readonly text: string; readonly copied: number } {
+export function copiedKeys({ keys, bytesMax, voters, version }: CopiedKeys): {
+  readonly text: string;
+  readonly copied: number;
+} {
   const puts: string[] = [];
   let bytes = 0;
   for (const { key, value } of keys) {
@@ -30,7 +33,9 @@ export function copiedKeys({ keys, bytesMax, voters, version }: CopiedKeys): { r
     if (bytes > bytesMax) break;
     puts.push(JSON.stringify({ request_put: { key: base64(key), value: base64(value) } }));
   }
-  const profile = PROFILES.find((each) => version.startsWith(each.split('.').slice(0, 2).join('.')));
+  const profile = PROFILES.find((each) =>
+    version.startsWith(each.split('.').slice(0, 2).join('.')),
+  );
   const lines = [
     `play new --nodes ${MEMBERS.find((count) => count >= voters) ?? 7}${profile === undefined ? '' : ` --profile ${profile}`}`,
     'play until leader',

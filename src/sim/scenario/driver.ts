@@ -18,7 +18,11 @@ export interface ScenarioWatcher {
 }
 
 /** Plays the whole file; the host is emptied whenever a new run begins. */
-export function playScenarioSync(setup: ScenarioSetup, host: SyncNodeHost, watcher: ScenarioWatcher = {}): ScenarioEnd {
+export function playScenarioSync(
+  setup: ScenarioSetup,
+  host: SyncNodeHost,
+  watcher: ScenarioWatcher = {},
+): ScenarioEnd {
   const steps = playScenario(setup);
   for (let next = steps.next(); ;) {
     if (next.done === true) return next.value;
@@ -27,7 +31,11 @@ export function playScenarioSync(setup: ScenarioSetup, host: SyncNodeHost, watch
 }
 
 /** What members that answer at once have to say to a demand. */
-export function supplyFor(demand: DriverRequest, host: SyncNodeHost, watcher: ScenarioWatcher = {}): DriverResponse {
+export function supplyFor(
+  demand: DriverRequest,
+  host: SyncNodeHost,
+  watcher: ScenarioWatcher = {},
+): DriverResponse {
   switch (demand.type) {
     case 'reset':
       host.dispose();
@@ -42,7 +50,10 @@ export function supplyFor(demand: DriverRequest, host: SyncNodeHost, watcher: Sc
       return { type: 'results', results };
     }
     case 'ask':
-      return { type: 'answers', answers: demand.questions.map((q) => host.inspect(q.actor, q.inspection)) };
+      return {
+        type: 'answers',
+        answers: demand.questions.map((q) => host.inspect(q.actor, q.inspection)),
+      };
     case 'played':
       watcher.over?.(demand.instant, demand.sim);
       return { type: 'played' };

@@ -30,30 +30,40 @@ const GOOD = [
 ];
 
 const play = (text: string) =>
-  playScenarioSync({ text, programs: TOY_PROGRAMS, print: () => undefined, output: () => undefined }, new InProcessHost(TOY_KIND)).failure;
+  playScenarioSync(
+    { text, programs: TOY_PROGRAMS, print: () => undefined, output: () => undefined },
+    new InProcessHost(TOY_KIND),
+  ).failure;
 
 const change = fc.record({
   line: fc.nat(GOOD.length - 1),
   at: fc.nat(40),
   cut: fc.nat(6),
-  put: fc.oneof(fc.string({ maxLength: 6 }), fc.constantFrom('"', "'", '@', '&', '<', '#', '(', '$(', '\\', '|', ' expect', '-1', '99')),
+  put: fc.oneof(
+    fc.string({ maxLength: 6 }),
+    fc.constantFrom('"', "'", '@', '&', '<', '#', '(', '$(', '\\', '|', ' expect', '-1', '99'),
+  ),
 });
 
 describe('a scenario that was mistyped', () => {
   it('fails at a line of it with a cause, or plays', () => {
     fc.assert(
-      fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), fc.boolean(), (changes, isShuffled) => {
-        const lines = isShuffled ? [...GOOD.slice(5), ...GOOD.slice(0, 5)] : [...GOOD];
-        for (const { line, at, cut, put } of changes) {
-          const text = lines[line] ?? '';
-          lines[line] = text.slice(0, at) + put + text.slice(at + cut);
-        }
-        const failure = play(lines.join('\n'));
-        if (failure === undefined) return;
-        expect(failure.line).toBeGreaterThanOrEqual(1);
-        expect(failure.line).toBeLessThanOrEqual(lines.join('\n').split(/\r?\n/).length);
-        expect(failure.message).not.toBe('');
-      }),
+      fc.property(
+        fc.array(change, { minLength: 1, maxLength: 3 }),
+        fc.boolean(),
+        (changes, isShuffled) => {
+          const lines = isShuffled ? [...GOOD.slice(5), ...GOOD.slice(0, 5)] : [...GOOD];
+          for (const { line, at, cut, put } of changes) {
+            const text = lines[line] ?? '';
+            lines[line] = text.slice(0, at) + put + text.slice(at + cut);
+          }
+          const failure = play(lines.join('\n'));
+          if (failure === undefined) return;
+          expect(failure.line).toBeGreaterThanOrEqual(1);
+          expect(failure.line).toBeLessThanOrEqual(lines.join('\n').split(/\r?\n/).length);
+          expect(failure.message).not.toBe('');
+        },
+      ),
       { numRuns: 100 },
     );
   });
@@ -88,14 +98,19 @@ describe('a scenario that was mistyped', () => {
       '=',
     ];
     fc.assert(
-      fc.property(fc.array(fc.oneof(fc.constantFrom(...words), fc.string({ maxLength: 3 })), { maxLength: 12 }), (parts) => {
-        const text = parts.join(' ');
-        const parsed = parsePredicate(text, { members: ['etcd-1', 'etcd-2', 'etcd-3'] });
-        if (parsed.type === 'ok') return;
-        expect(parsed.message).not.toBe('');
-        expect(parsed.column).toBeGreaterThanOrEqual(1);
-        expect(parsed.column).toBeLessThanOrEqual(text.length + 1);
-      }),
+      fc.property(
+        fc.array(fc.oneof(fc.constantFrom(...words), fc.string({ maxLength: 3 })), {
+          maxLength: 12,
+        }),
+        (parts) => {
+          const text = parts.join(' ');
+          const parsed = parsePredicate(text, { members: ['etcd-1', 'etcd-2', 'etcd-3'] });
+          if (parsed.type === 'ok') return;
+          expect(parsed.message).not.toBe('');
+          expect(parsed.column).toBeGreaterThanOrEqual(1);
+          expect(parsed.column).toBeLessThanOrEqual(text.length + 1);
+        },
+      ),
       { numRuns: 1000 },
     );
   });

@@ -58,11 +58,20 @@ export function loadScenario(
         message: `${file}:${failure.line}: ${failure.text.slice(0, 200)}\n  ${failure.message.replaceAll('\n', '\n  ')}`,
       };
     const more = bytes > PRINTED_MAX ? '… more output is not shown\n' : '';
-    return { type: 'ok', spec: sim.spec(), printed: fromUtf8(concatBytes(said)) + more, end: sim.now };
+    return {
+      type: 'ok',
+      spec: sim.spec(),
+      printed: fromUtf8(concatBytes(said)) + more,
+      end: sim.now,
+    };
   } catch (error) {
     if (error instanceof TooLong)
-      return { type: 'error', message: `${file}: longer than ${instantsMax} instants; npm run scenario plays files of any length` };
-    if (error instanceof AssertionError) return { type: 'error', message: `${file}: ${error.message}` };
+      return {
+        type: 'error',
+        message: `${file}: longer than ${instantsMax} instants; npm run scenario plays files of any length`,
+      };
+    if (error instanceof AssertionError)
+      return { type: 'error', message: `${file}: ${error.message}` };
     throw error;
   }
 }

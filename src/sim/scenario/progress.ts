@@ -18,6 +18,9 @@ const BLOCKING_REQUEST = /\s(?:watch|exec-watch|lock|elect)\s|\bwait=true\b/;
 /** Returns whether a running command polls or blocks. Endless and counting loops do neither. */
 export function isWaitingForCondition(command: string, waits: readonly JobWait[]): boolean {
   const has = (type: JobWait['type']): boolean => waits.some((wait) => wait.type === type);
-  const polls = UNTIL_LOOP.test(command) || WHILE_LOOP.test(command) || (/\bwhile\s/.test(command) && /\bbreak\b/.test(command));
+  const polls =
+    UNTIL_LOOP.test(command) ||
+    WHILE_LOOP.test(command) ||
+    (/\bwhile\s/.test(command) && /\bbreak\b/.test(command));
   return has('condition') || polls || (BLOCKING_REQUEST.test(command) && !has('time'));
 }

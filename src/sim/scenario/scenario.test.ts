@@ -9,7 +9,12 @@ import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';
 function play(text: string) {
   let printed = '';
   const end = playScenarioSync(
-    { text, programs: TOY_PROGRAMS, print: (t) => (printed += t), output: (_process, _stderr, data) => (printed += fromUtf8(data)) },
+    {
+      text,
+      programs: TOY_PROGRAMS,
+      print: (t) => (printed += t),
+      output: (_process, _stderr, data) => (printed += fromUtf8(data)),
+    },
     new InProcessHost(TOY_KIND),
   );
   return { printed, failure: end.failure, now: end.sim.now, hash: end.sim.traceHash().hash };
@@ -55,7 +60,9 @@ play until "outcome w = unknown"
   });
 
   it('gives a command the lines of input that follow it, then the end', () => {
-    const { failure } = play('play freeze all\nask 127.0.0.1:2379 100\n< hello\nexpect in hello\nexpect timeout\nexpect-exit 1\n');
+    const { failure } = play(
+      'play freeze all\nask 127.0.0.1:2379 100\n< hello\nexpect in hello\nexpect timeout\nexpect-exit 1\n',
+    );
     expect(failure).toBeUndefined();
   });
 
@@ -95,7 +102,10 @@ play until "outcome w = unknown"
   });
 
   it('ends when the world does not do what a line says, unless that is expected', () => {
-    expect(play('play thaw etcd-1\nplay status\n').failure).toMatchObject({ line: 1, message: 'play: etcd-1 is not frozen' });
+    expect(play('play thaw etcd-1\nplay status\n').failure).toMatchObject({
+      line: 1,
+      message: 'play: etcd-1 is not frozen',
+    });
     expect(play('play until "leader" --within 1s\n').failure).toMatchObject({ line: 1 });
     expect(play('play thaw etcd-1\n\n# as expected\nexpect-exit 1\n').failure).toBeUndefined();
   });
@@ -114,12 +124,17 @@ play until "outcome w = unknown"
     });
   });
 
-  it.each(['wait nobody', 'signal nobody INT', 'expect x', '< input', 'etcdctl "unclosed', '@12 play status', '@99ms'])(
-    'refuses %s',
-    (line) => {
-      expect(play(line).failure).toMatchObject({ line: 1 });
-    },
-  );
+  it.each([
+    'wait nobody',
+    'signal nobody INT',
+    'expect x',
+    '< input',
+    'etcdctl "unclosed',
+    '@12 play status',
+    '@99ms',
+  ])('refuses %s', (line) => {
+    expect(play(line).failure).toMatchObject({ line: 1 });
+  });
 
   it('pipes what one command says into the next', () => {
     const { failure } = play(
@@ -129,7 +144,8 @@ play until "outcome w = unknown"
   });
 
   it('gives the same trace twice', () => {
-    const text = 'play new --nodes 5 --seed 3\nask 127.0.0.1:2579\nplay kill 2 --power-loss\nplay run 2s\nplay restart 2\nplay run 1s\n';
+    const text =
+      'play new --nodes 5 --seed 3\nask 127.0.0.1:2579\nplay kill 2 --power-loss\nplay run 2s\nplay restart 2\nplay run 1s\n';
     expect(play(text).hash).toBe(play(text).hash);
     expect(play(text).hash).not.toBe(play(text.replace('--seed 3', '--seed 4')).hash);
   });

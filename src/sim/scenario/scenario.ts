@@ -16,7 +16,12 @@ import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
-import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/driver-requests.ts';
+import {
+  playBefore,
+  playNext,
+  type Steps,
+  type DriverResponse,
+} from '#sim/hosts/driver-requests.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
@@ -57,7 +62,9 @@ export interface ScenarioSetup {
   readonly load?: (
     file: string,
     text: string,
-  ) => { readonly type: 'ok'; readonly spec: RunSpec } | { readonly type: 'error'; readonly message: string };
+  ) =>
+    | { readonly type: 'ok'; readonly spec: RunSpec }
+    | { readonly type: 'error'; readonly message: string };
   /** Hears of clients' calls and processes. */
   readonly listener?: Pick<SimListener, 'call' | 'member' | 'exited' | 'submitted'>;
   /** Properties that checks found violated, for conditions. */
@@ -114,7 +121,8 @@ interface Background {
 
 /** Whether a line makes a world and does nothing else. */
 function isPlayNew(line: string): boolean {
-  if (!/^play\s+new\b[^|&;<>()`$\n]*$/.test(line) || parseShell(line).type === 'incomplete') return false;
+  if (!/^play\s+new\b[^|&;<>()`$\n]*$/.test(line) || parseShell(line).type === 'incomplete')
+    return false;
   const words = playWords(line);
   const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
   return play?.type === 'ok' && play.command.type === 'new';
@@ -160,11 +168,23 @@ class Scenario {
     const waits = this.#session.waits().map(({ wait }) => wait);
     if (this.#at < this.#lines.length) {
       const line = this.#start + 1;
-      return { line, nextLine: line, isWaitingForCondition: isWaitingForCondition(this.#awaited, waits) };
+      return {
+        line,
+        nextLine: line,
+        isWaitingForCondition: isWaitingForCondition(this.#awaited, waits),
+      };
     }
     // Programs run on after the last line, but nothing resumes a background script.
-    const stalled = [...this.#background.values()].find(({ run }) => !run.task.done && run.group.processes.size === 0);
-    return stalled && { line: stalled.line, nextLine: this.#at + 1, isWaitingForCondition: isWaitingForCondition(stalled.text, waits) };
+    const stalled = [...this.#background.values()].find(
+      ({ run }) => !run.task.done && run.group.processes.size === 0,
+    );
+    return (
+      stalled && {
+        line: stalled.line,
+        nextLine: this.#at + 1,
+        isWaitingForCondition: isWaitingForCondition(stalled.text, waits),
+      }
+    );
   }
 
   /** The world, begun with the defaults if no line did. */
@@ -184,7 +204,10 @@ class Scenario {
       yield* this.#begin(wanted.options);
       return undefined;
     }
-    const loaded = this.#setup.load?.(wanted.file, wanted.text) ?? { type: 'error', message: 'no files can be loaded here' };
+    const loaded = this.#setup.load?.(wanted.file, wanted.text) ?? {
+      type: 'error',
+      message: 'no files can be loaded here',
+    };
     if (loaded.type === 'error') return loaded.message;
     yield* this.#beginSpec(loaded.spec);
     return undefined;
@@ -219,7 +242,8 @@ class Scenario {
   }
 
   *play(): Steps<ScenarioFailure | undefined> {
-    if (this.#lines.length > LINES_MAX) return { line: LINES_MAX, text: '', message: `a scenario has at most ${LINES_MAX} lines` };
+    if (this.#lines.length > LINES_MAX)
+      return { line: LINES_MAX, text: '', message: `a scenario has at most ${LINES_MAX} lines` };
     for (; this.#at < this.#lines.length; this.#at++) {
       for (let next: number | undefined = this.#at + 1; next !== undefined;) {
         this.#at = next - 1;
@@ -232,14 +256,20 @@ class Scenario {
       const text = this.#lines[number] ?? '';
       const parsed = parseScenarioLine(text);
       const message =
-        parsed.type === 'error' ? `${parsed.message} (at ${parsed.column})` : yield* this.#line(text, parsed.atMicros, parsed.body);
+        parsed.type === 'error'
+          ? `${parsed.message} (at ${parsed.column})`
+          : yield* this.#line(text, parsed.atMicros, parsed.body);
       if (message !== undefined) return { line: number + 1, text: text.trim(), message };
     }
     return undefined;
   }
 
   /** Plays one line; a text says why it failed. */
-  *#line(text: string, atMicros: number | undefined, body: ScenarioBody): Steps<string | undefined> {
+  *#line(
+    text: string,
+    atMicros: number | undefined,
+    body: ScenarioBody,
+  ): Steps<string | undefined> {
     if (body.type === 'blank') return undefined;
     if (atMicros !== undefined) {
       const sim = yield* this.sim();
@@ -256,7 +286,9 @@ class Scenario {
           : `expected ${JSON.stringify(body.text)} in the output:\n${this.#last.output}`;
       case 'expect-exit':
         if (this.#last === undefined) return 'no command has finished yet';
-        return this.#last.code === body.code ? undefined : `expected exit code ${body.code}, got ${this.#last.code}`;
+        return this.#last.code === body.code
+          ? undefined
+          : `expected exit code ${body.code}, got ${this.#last.code}`;
       case 'wait':
         return yield* this.#wait(body.name);
       case 'signal':
@@ -264,7 +296,9 @@ class Scenario {
       case 'more-input':
         return yield* this.#moreInput(body);
       case 'command':
-        return atMicros === undefined ? yield* this.#command(text, body) : yield* this.#timed(text, atMicros, body);
+        return atMicros === undefined
+          ? yield* this.#command(text, body)
+          : yield* this.#timed(text, atMicros, body);
     }
   }
 
@@ -275,7 +309,8 @@ class Scenario {
   *#timed(text: string, atMicros: number, body: CommandBody): Steps<string | undefined> {
     const words = body.open ? undefined : playWords(body.line);
     const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
-    if (play?.type !== 'ok' || play.command.type !== 'world') return yield* this.#command(text, body);
+    if (play?.type !== 'ok' || play.command.type !== 'world')
+      return yield* this.#command(text, body);
     const sim = this.#present();
     this.#setup.print(`$ ${text.trim()}\n`);
     const result = sim.submit(play.command.command);
@@ -306,14 +341,16 @@ class Scenario {
     const input = this.#takeInput();
     // Whatever is not `play new` and nothing else runs in a world.
     if (this.#sim === undefined && !isPlayNew(line)) yield* this.sim();
-    if (body.name !== undefined && this.#background.has(body.name)) return `there is a background command ${body.name} already`;
+    if (body.name !== undefined && this.#background.has(body.name))
+      return `there is a background command ${body.name} already`;
     const said = new Said();
     const name = body.name ?? this.#setup.client ?? 'client';
     const say = (stderr: boolean, data: Bytes): void => {
       said.add(data);
       this.#setup.output(name, stderr, data);
     };
-    if (body.name !== undefined) return yield* this.#startInBackground(body.name, line, input, said, say);
+    if (body.name !== undefined)
+      return yield* this.#startInBackground(body.name, line, input, said, say);
     const run = this.#session.run({ text: line, stdin: input ?? '', say });
     this.#awaited = line;
     const message = yield* this.#finish(run);
@@ -342,7 +379,8 @@ class Scenario {
     for (let at = this.#at + 1; at < this.#lines.length; at++) {
       const parsed = parseScenarioLine(this.#lines[at] ?? '');
       if (parsed.type === 'error') return false;
-      if (parsed.body.type !== 'blank') return parsed.body.type === 'expect' || parsed.body.type === 'expect-exit';
+      if (parsed.body.type !== 'blank')
+        return parsed.body.type === 'expect' || parsed.body.type === 'expect-exit';
     }
     return false;
   }
@@ -355,7 +393,11 @@ class Scenario {
   /** `< text` lines that follow the present one. */
   #takeInput(): string | undefined {
     let input: string | undefined;
-    for (let next = this.#lines[this.#at + 1]; next !== undefined; next = this.#lines[this.#at + 1]) {
+    for (
+      let next = this.#lines[this.#at + 1];
+      next !== undefined;
+      next = this.#lines[this.#at + 1]
+    ) {
       const parsed = parseScenarioLine(next);
       if (parsed.type === 'error' || parsed.body.type !== 'input') break;
       input = (input ?? '') + parsed.body.data;
@@ -384,7 +426,8 @@ class Scenario {
   /** Plays the instant that applies what was submitted, and says so to who waits for it. */
   *#applied(): Steps<void> {
     yield* playNext(this.#present());
-    for (const { ticket, wait } of this.#session.waits()) if (wait.type === 'applied') this.#session.answer(ticket, true);
+    for (const { ticket, wait } of this.#session.waits())
+      if (wait.type === 'applied') this.#session.answer(ticket, true);
   }
 
   *#signal(body: Extract<ScenarioBody, { readonly type: 'signal' }>): Steps<string | undefined> {
@@ -398,7 +441,10 @@ class Scenario {
     return undefined;
   }
 
-  *#moreInput({ name, data }: Extract<ScenarioBody, { readonly type: 'more-input' }>): Steps<string | undefined> {
+  *#moreInput({
+    name,
+    data,
+  }: Extract<ScenarioBody, { readonly type: 'more-input' }>): Steps<string | undefined> {
     const known = this.#background.get(name);
     if (known === undefined) return `no background command ${name}`;
     if (known.run.task.done) return `${name} has ended`;

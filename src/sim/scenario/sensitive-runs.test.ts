@@ -60,19 +60,31 @@ describe('typed lines', () => {
   });
 
   it('makes `play script` warn only about a run with credentials', () => {
-    expect(after('etcdctl user add alice:pw; play script').printed).toContain('Warning: this script contains credentials');
+    expect(after('etcdctl user add alice:pw; play script').printed).toContain(
+      'Warning: this script contains credentials',
+    );
     expect(after('etcdctl put a 1; play script').printed).not.toContain('Warning');
   });
 });
 
 it('recognizes a copy of a real cluster', () => {
-  const { text } = copiedKeys({ keys: [{ key: utf8('a'), value: utf8('1') }], bytesMax: 100, voters: 1, version: '' });
+  const { text } = copiedKeys({
+    keys: [{ key: utf8('a'), value: utf8('1') }],
+    bytesMax: 100,
+    voters: 1,
+    version: '',
+  });
   expect(play(text).found).toEqual(['real-data']);
 });
 
 describe('external clients', () => {
   const body = utf8('x');
-  const call = (method: string): ExternalInput & { do: 'call' } => ({ do: 'call', call: 1, method: `/etcdserverpb.${method}`, body });
+  const call = (method: string): ExternalInput & { do: 'call' } => ({
+    do: 'call',
+    call: 1,
+    method: `/etcdserverpb.${method}`,
+    body,
+  });
   const http = (method: string, target: string, ...headers: [string, string][]): ExternalInput => ({
     do: 'http',
     call: 1,
@@ -103,7 +115,10 @@ describe('external clients', () => {
     expect(foundIn(input)).toEqual(['credentials']);
   });
 
-  it.each([call('KV/Put'), call('Auth/UserList'), http('GET', '/v2/auth/users/alice')])('finds nothing in %j', (input) => {
-    expect(foundIn(input)).toEqual([]);
-  });
+  it.each([call('KV/Put'), call('Auth/UserList'), http('GET', '/v2/auth/users/alice')])(
+    'finds nothing in %j',
+    (input) => {
+      expect(foundIn(input)).toEqual([]);
+    },
+  );
 });

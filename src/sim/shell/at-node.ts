@@ -12,7 +12,10 @@ interface PlacedCommand {
 }
 
 /** The words with that member's endpoint first: as a URL for etcdctl for v2, which wants one. A text is an error. */
-export function endpointFirst(sim: Simulator, { argv, node, env }: PlacedCommand): readonly string[] | string {
+export function endpointFirst(
+  sim: Simulator,
+  { argv, node, env }: PlacedCommand,
+): readonly string[] | string {
   if (node === undefined) return argv;
   const resolved = resolveTargets(sim.core, [node]);
   if (resolved.type === 'error') return resolved.message;

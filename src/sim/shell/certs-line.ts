@@ -22,7 +22,9 @@ export interface CertsPlace {
   readonly file: (request: PlainFileRequest) => Task<FileAnswer, JobWait>;
 }
 
-export type CertsResult = { readonly type: 'ok'; readonly lines: readonly string[] } | { readonly type: 'error'; readonly message: string };
+export type CertsResult =
+  | { readonly type: 'ok'; readonly lines: readonly string[] }
+  | { readonly type: 'error'; readonly message: string };
 
 const DAY_SECONDS = 86_400;
 const AUTHORITY_DAYS = 3650;
@@ -41,7 +43,11 @@ function* read({ file }: CertsPlace, path: string): Task<string | undefined, Job
   return answer.type === 'data' ? fromUtf8(answer.data) : undefined;
 }
 
-function* save(place: CertsPlace, base: string, { certificate, key }: Identity): Task<void, JobWait> {
+function* save(
+  place: CertsPlace,
+  base: string,
+  { certificate, key }: Identity,
+): Task<void, JobWait> {
   yield* write(place, `${base}.pem`, certificateText(certificate));
   yield* write(place, `${base}-key.pem`, keyText(key));
 }
@@ -53,14 +59,18 @@ function* authorityAt(place: CertsPlace, base: string): Task<Identity | undefine
   const pair = readPair(text ?? '', secret ?? '');
   const key = pemBlocks(secret ?? '').find(isKeyBlock);
   const known = key === undefined ? undefined : keyIn(key);
-  if (pair.type === 'ok' && pair.value.isAuthority && known !== undefined) return { certificate: pair.value, key: known };
-  throw new Refused(`${base}.pem and ${base}-key.pem are no authority: remove them, or name another with --ca`);
+  if (pair.type === 'ok' && pair.value.isAuthority && known !== undefined)
+    return { certificate: pair.value, key: known };
+  throw new Refused(
+    `${base}.pem and ${base}-key.pem are no authority: remove them, or name another with --ca`,
+  );
 }
 
 export function* makeCerts(settings: CertsSettings, place: CertsPlace): Task<CertsResult, JobWait> {
   const { names, authority: name, folder, hosts, days, isExpired } = settings;
   const { now, moment } = place;
-  const at = (file: string): string => (folder === '.' ? file : `${folder.replace(/(?<!\/)\/+$/, '')}/${file}`);
+  const at = (file: string): string =>
+    folder === '.' ? file : `${folder.replace(/(?<!\/)\/+$/, '')}/${file}`;
   const lines: string[] = [];
   try {
     if (folder !== '.') {
@@ -82,9 +92,17 @@ export function* makeCerts(settings: CertsSettings, place: CertsPlace): Task<Cer
     const notBefore = isExpired ? now - (days + 1) * DAY_SECONDS : now;
     const notAfter = notBefore + days * DAY_SECONDS;
     for (const common of names) {
-      const request = { subject: { common, organization: '' }, hosts, notBefore, notAfter, seed: `${moment}/${at(common)}` };
+      const request = {
+        subject: { common, organization: '' },
+        hosts,
+        notBefore,
+        notAfter,
+        seed: `${moment}/${at(common)}`,
+      };
       yield* save(place, at(common), issueBy(authority, request));
-      lines.push(`${at(common)}.pem, ${at(common)}-key.pem: ${common} at ${hosts.join(', ')}, until ${rfc3339(notAfter)}`);
+      lines.push(
+        `${at(common)}.pem, ${at(common)}-key.pem: ${common} at ${hosts.join(', ')}, until ${rfc3339(notAfter)}`,
+      );
     }
     return { type: 'ok', lines };
   } catch (error) {

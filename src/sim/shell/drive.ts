@@ -3,7 +3,13 @@
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { COMMAND_MICROS_MAX, holds, passTo, playNext, type Steps } from '#sim/hosts/driver-requests.ts';
+import {
+  COMMAND_MICROS_MAX,
+  holds,
+  passTo,
+  playNext,
+  type Steps,
+} from '#sim/hosts/driver-requests.ts';
 import type { ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
@@ -69,10 +75,16 @@ function* judge(sim: Simulator, wait: JobWait, wasPlayed: boolean): Steps<Verdic
       if (yield* holds(sim, wait.condition)) return { answer: true };
       return hasPassed(wait.limit) ? { answer: false } : undefined;
     case 'break':
-      return { answer: { text: 'breakpoints stop the time of the page: here, wait with play until', failed: true } };
+      return {
+        answer: {
+          text: 'breakpoints stop the time of the page: here, wait with play until',
+          failed: true,
+        },
+      };
     case 'ask': {
       const supply = yield { type: 'ask', questions: [wait.question] };
-      if (supply.type !== 'answers') throw new TypeError(`answers were asked for, not ${supply.type}`);
+      if (supply.type !== 'answers')
+        throw new TypeError(`answers were asked for, not ${supply.type}`);
       return { answer: supply.answers[0] };
     }
   }
@@ -88,7 +100,8 @@ function* goOn(session: ShellSession, sim: Simulator, limit: number): Steps<stri
     if (wait.type === 'condition') until = Math.min(until, wait.limit);
   }
   if (waits.length === 0) return 'it waits for nothing that could come';
-  if (Math.min(next ?? Infinity, until) > limit) return `it has not ended within ${COMMAND_MICROS_MAX / 1_000_000} s of virtual time`;
+  if (Math.min(next ?? Infinity, until) > limit)
+    return `it has not ended within ${COMMAND_MICROS_MAX / 1_000_000} s of virtual time`;
   if (next !== undefined && next <= until) yield* playNext(sim);
   else yield* passTo(sim, simTime(Math.max(sim.now, until)));
   return undefined;

@@ -113,27 +113,40 @@ function* submit(command: SimCommand, place: PlayPlace): Task<number, JobWait> {
 
 function* script(place: PlayPlace): Task<number, JobWait> {
   if (place.isFromDisks?.() === true) {
-    yield* place.say(true, 'play: this run began from the disks of an earlier one, and its commands alone do not lead to it\n');
+    yield* place.say(
+      true,
+      'play: this run began from the disks of an earlier one, and its commands alone do not lead to it\n',
+    );
     return FAILED;
   }
   const sim = place.sim();
   const text = runScript(sim);
   const problem = sim.isRecorded ? whyUnreadable(text) : 'it was not recorded in full';
-  yield* place.say(problem !== undefined, problem === undefined ? text : `play: this run cannot be written as a scenario: ${problem}\n`);
+  yield* place.say(
+    problem !== undefined,
+    problem === undefined ? text : `play: this run cannot be written as a scenario: ${problem}\n`,
+  );
   if (problem !== undefined) return FAILED;
   const sensitive = sensitiveContent(sim.spec().commands);
-  if (sensitive.length > 0) yield* place.say(true, `${sensitiveWarning('this script', sensitive)}\n`);
+  if (sensitive.length > 0)
+    yield* place.say(true, `${sensitiveWarning('this script', sensitive)}\n`);
   return 0;
 }
 
 function* load(path: string, place: PlayPlace): Task<number, JobWait> {
   const answer = yield* place.read(path);
   if (answer.type !== 'data') {
-    yield* place.say(true, `play: ${path}: ${answer.type === 'error' ? answer.message : 'not a file'}\n`);
+    yield* place.say(
+      true,
+      `play: ${path}: ${answer.type === 'error' ? answer.message : 'not a file'}\n`,
+    );
     return FAILED;
   }
   const file = readScript(answer.data, { lessons: false });
-  const problem = file.type === 'error' ? `${path}: ${file.message}` : yield wait({ type: 'load', file: path, text: file.text });
+  const problem =
+    file.type === 'error'
+      ? `${path}: ${file.message}`
+      : yield wait({ type: 'load', file: path, text: file.text });
   if (typeof problem !== 'string') return 0;
   yield* place.say(true, `play: ${problem}\n`);
   return FAILED;
@@ -146,7 +159,8 @@ function* possible(path: string, place: PlayPlace): Task<number, JobWait> {
   }
   const answer = yield* place.read(path);
   const state = answer.type === 'data' ? place.possible(answer.data) : undefined;
-  const problem = answer.type === 'error' ? answer.message : state === undefined ? 'not a file' : state.problem;
+  const problem =
+    answer.type === 'error' ? answer.message : state === undefined ? 'not a file' : state.problem;
   if (state === undefined || problem !== undefined) {
     yield* place.say(true, `play: ${path}: ${problem}\n`);
     return SYNTAX;
@@ -158,8 +172,13 @@ function* possible(path: string, place: PlayPlace): Task<number, JobWait> {
 function* certs(settings: CertsSettings, place: PlayPlace): Task<number, JobWait> {
   const { now, options } = place.sim();
   const at = Math.floor((options.epochMillis + now / 1000) / 1000);
-  const result = yield* makeCerts(settings, { now: at, moment: `${options.epochMillis}/${now}`, file: place.file });
-  if (result.type === 'ok') yield* place.say(false, result.lines.map((line) => `${line}\n`).join(''));
+  const result = yield* makeCerts(settings, {
+    now: at,
+    moment: `${options.epochMillis}/${now}`,
+    file: place.file,
+  });
+  if (result.type === 'ok')
+    yield* place.say(false, result.lines.map((line) => `${line}\n`).join(''));
   else yield* place.say(true, `play: ${result.message}\n`);
   return result.type === 'ok' ? 0 : FAILED;
 }
@@ -181,7 +200,11 @@ function* traffic(load: LoadSettings | undefined, place: PlayPlace): Task<number
   return 0;
 }
 
-function* runUntil(condition: string, withinMicros: number, place: PlayPlace): Task<number, JobWait> {
+function* runUntil(
+  condition: string,
+  withinMicros: number,
+  place: PlayPlace,
+): Task<number, JobWait> {
   const sim = place.sim();
   const parsed = parsePredicate(condition, contextOf(sim));
   if (parsed.type === 'error') {
@@ -189,10 +212,21 @@ function* runUntil(condition: string, withinMicros: number, place: PlayPlace): T
     return SYNTAX;
   }
   const { violations } = place;
-  const watched = new Condition({ predicate: parsed.predicate, since: 'first-look', ...(violations === undefined ? {} : { violations }) });
-  const holds = yield wait({ type: 'condition', condition: watched, limit: simTime(sim.now + withinMicros) });
+  const watched = new Condition({
+    predicate: parsed.predicate,
+    since: 'first-look',
+    ...(violations === undefined ? {} : { violations }),
+  });
+  const holds = yield wait({
+    type: 'condition',
+    condition: watched,
+    limit: simTime(sim.now + withinMicros),
+  });
   if (holds === true) return 0;
-  yield* place.say(true, `play: not within ${withinMicros / 1000} ms of virtual time: ${condition}\n`);
+  yield* place.say(
+    true,
+    `play: not within ${withinMicros / 1000} ms of virtual time: ${condition}\n`,
+  );
   return FAILED;
 }
 

@@ -11,7 +11,8 @@ const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url)
   .split(/^=== /m)
   .slice(1)
   .map((text) => {
-    const [, name = '', script = '', code = '', stdout = ''] = /^(.*)\n([^]*?)^--- (\d+)\n([^]*)$/m.exec(text) ?? [];
+    const [, name = '', script = '', code = '', stdout = ''] =
+      /^(.*)\n([^]*?)^--- (\d+)\n([^]*)$/m.exec(text) ?? [];
     return { name, script, code: Number(code), stdout };
   });
 

@@ -4,12 +4,23 @@
  */
 
 import { base64 } from '#base/text/base64.ts';
-import { HOME, resolvePath, type FileAnswer, type FolderEntry, type PlainFileRequest } from '#terminal/file-request.ts';
+import {
+  HOME,
+  resolvePath,
+  type FileAnswer,
+  type FolderEntry,
+  type PlainFileRequest,
+} from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { concatBytes, equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { directoriesUnder, MEMBER_FOLDER, memberPath, missingFolder } from '#sim/files/member-files.ts';
+import {
+  directoriesUnder,
+  MEMBER_FOLDER,
+  memberPath,
+  missingFolder,
+} from '#sim/files/member-files.ts';
 import { memberFoldersIn } from '#sim/files/member-listing.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -40,7 +51,10 @@ export function* sessionFile(sim: Simulator, request: PlainFileRequest): Task<Fi
 function withEntries(answer: FileAnswer, more: readonly FolderEntry[]): FileAnswer {
   if (answer.type !== 'names' || !answer.folder || more.length === 0) return answer;
   const byName = new Map([...answer.entries, ...more].map((entry) => [entry.name, entry]));
-  return { ...answer, entries: [...byName.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)) };
+  return {
+    ...answer,
+    entries: [...byName.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+  };
 }
 
 function* change(sim: Simulator, request: Change): Task<FileAnswer, JobWait> {
@@ -64,13 +78,25 @@ function* release(sim: Simulator, place: Place): Task<FileAnswer, JobWait> {
   const files = yield* contentOf(place);
   if (isRunning(place.slot)) return KEPT;
   const data = concatBytes(files.map(({ bytes }) => bytes));
-  const refusal = sim.core.files.wouldRefuse({ type: 'write', path: `${HOME}/.room`, data, append: true });
+  const refusal = sim.core.files.wouldRefuse({
+    type: 'write',
+    path: `${HOME}/.room`,
+    data,
+    append: true,
+  });
   if (refusal !== undefined) return refusal;
-  const changes: Change[] = [{ type: 'remove', path: `${place.directory}/${MEMBER_FOLDER}`, recursive: true }];
+  const changes: Change[] = [
+    { type: 'remove', path: `${place.directory}/${MEMBER_FOLDER}`, recursive: true },
+  ];
   for (const { name: path, bytes } of files) {
     changes.push({ type: 'mkdir', path: resolvePath('..', path), parents: true });
     for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-      changes.push({ type: 'write', path, data: bytes.subarray(at, at + PIECE_BYTES), append: true });
+      changes.push({
+        type: 'write',
+        path,
+        data: bytes.subarray(at, at + PIECE_BYTES),
+        append: true,
+      });
   }
   return yield* submit(sim, ...changes);
 }

@@ -9,7 +9,10 @@ describe('the language of the shell', () => {
     ['echo a | tee >(sed s/a/b/)', 'a\nb\n'],
     ['echo a b  "c  d" \'e $x\' f\\ g $HOME ~/x', 'a b c  d e $x f g /home/you /home/you/x\n'],
     ['x=5; echo $((x*2+1)) ${x:-3} ${y:-z} ${#x}', '11 5 z 1\n'],
-    ['f=a.tar.gz; echo ${f%.gz} ${f%%.*} ${f#*.} ${f/a/b} ${f:0:3} ${f^^}', 'a.tar a tar.gz b.tar.gz a.t A.TAR.GZ\n'],
+    [
+      'f=a.tar.gz; echo ${f%.gz} ${f%%.*} ${f#*.} ${f/a/b} ${f:0:3} ${f^^}',
+      'a.tar a tar.gz b.tar.gz a.t A.TAR.GZ\n',
+    ],
     ["echo $'a\\tb' $'\\x41'", 'a\tb A\n'],
     ['for f in a b; do echo $f; done | wc -l', '2\n'],
     ['i=0; while [ $i -lt 3 ]; do echo $i; i=$((i+1)); done', '0\n1\n2\n'],
@@ -28,28 +31,49 @@ describe('the language of the shell', () => {
     ['true && echo y || echo n; ! true; echo $?', 'y\n1\n'],
     ['(cd /tmp; x=1; pwd); pwd; echo "[$x]"; unset x', '/tmp\n/home/you\n[2]\n'.replace('2', '5')],
     ['{ echo a; echo b; } | tail -1', 'b\n'],
-    ['set -- a "b c"; for w in "$@"; do echo "<$w>"; done; shift; echo $# $1', '<a>\n<b c>\n1 b c\n'],
+    [
+      'set -- a "b c"; for w in "$@"; do echo "<$w>"; done; shift; echo $# $1',
+      '<a>\n<b c>\n1 b c\n',
+    ],
     ['echo a # comment\necho b \\\n  c', 'a\nb c\n'],
     ['sh -c \'echo $0 $1\' x y; sh -c "exit 4"; echo $?', 'x y\n4\n'],
     ['printf "%s=%d\\n" a 1 b 2', 'a=1\nb=2\n'],
-    ['a=(x "y z"); a+=(w); for i in "${a[@]}"; do echo "<$i>"; done; echo ${#a[@]} ${a[1]} ${a[*]}', '<x>\n<y z>\n<w>\n3 y z x y z w\n'],
+    [
+      'a=(x "y z"); a+=(w); for i in "${a[@]}"; do echo "<$i>"; done; echo ${#a[@]} ${a[1]} ${a[*]}',
+      '<x>\n<y z>\n<w>\n3 y z x y z w\n',
+    ],
     [
       'unset a; a[3]=x; a[1]=y; a[$((1+1))]+=z; a+=(w); echo "${a[@]}" - ${!a[@]} - ${#a[@]} ${a[-1]} "[${a[0]}]"',
       'y z x w - 1 2 3 4 - 4 w []\n',
     ],
-    ['a=(1 2 3); a[0]=9; i=1; echo $a ${a[i]} ${a[i+1]} "${a[@]:1}" "${a[@]:0:2}" ${a[@]/#/n}', '9 2 3 2 3 9 2 n9 n2 n3\n'],
+    [
+      'a=(1 2 3); a[0]=9; i=1; echo $a ${a[i]} ${a[i+1]} "${a[@]:1}" "${a[@]:0:2}" ${a[@]/#/n}',
+      '9 2 3 2 3 9 2 n9 n2 n3\n',
+    ],
     [
       'a=([2]=c d [0]="a b"); for i in "${!a[@]}"; do echo "$i=${a[$i]}"; done; unset "a[2]" \'a[0]\'; echo ${!a[@]}',
       '0=a b\n2=c\n3=d\n3\n',
     ],
-    ['x=1; x[1]=2; echo $x "${x[*]}"; x=7; echo "${x[@]}"; IFS=,; echo "${x[*]}"; unset IFS', '1 1 2\n7 2\n7,2\n'],
+    [
+      'x=1; x[1]=2; echo $x "${x[*]}"; x=7; echo "${x[@]}"; IFS=,; echo "${x[*]}"; unset IFS',
+      '1 1 2\n7 2\n7,2\n',
+    ],
     [
       'declare -A m=([x]=1 ["k 2"]=b); m[y]=$(echo q); m[x]+=0; for k in "${!m[@]}"; do echo "$k -> ${m[$k]}"; done; echo ${#m[@]} "${m[z]-none}" ${#m[x]}',
       'x -> 10\nk 2 -> b\ny -> q\n3 none 2\n',
     ],
-    ['declare -A n; n[a]=1; ((n[a]++)); echo $((n[a] * 3)); unset n; declare -a l; echo "${#l[@]}"; l+=(q); echo ${l[0]}', '6\n0\nq\n'],
-    ['n=1; let n=n+1; echo $n $?; let "n = n * 5" n++; echo $n; let n=0; echo $?; let a[2]=4+1; echo ${a[2]}', '2 0\n11\n1\n5\n'],
-    ['a=(5 6); ((a[1] += 2)); (a[0]=0; a+=(7)); echo ${a[@]} $((a[0] + a[1])); f() { local -a b=(1 2); echo ${#b[@]}; }; f', '5 8 13\n2\n'],
+    [
+      'declare -A n; n[a]=1; ((n[a]++)); echo $((n[a] * 3)); unset n; declare -a l; echo "${#l[@]}"; l+=(q); echo ${l[0]}',
+      '6\n0\nq\n',
+    ],
+    [
+      'n=1; let n=n+1; echo $n $?; let "n = n * 5" n++; echo $n; let n=0; echo $?; let a[2]=4+1; echo ${a[2]}',
+      '2 0\n11\n1\n5\n',
+    ],
+    [
+      'a=(5 6); ((a[1] += 2)); (a[0]=0; a+=(7)); echo ${a[@]} $((a[0] + a[1])); f() { local -a b=(1 2); echo ${#b[@]}; }; f',
+      '5 8 13\n2\n',
+    ],
     [
       'a=(1); a+=($(echo ${a[@]}) [5]=y); echo ${!a[@]} : ${a[@]}; b=$(a[0]=9; a+=(w); echo ${a[@]}); echo $b : ${a[@]}',
       '0 1 5 : 1 1 y\n9 1 y w : 1 1 y\n',
@@ -58,10 +82,19 @@ describe('the language of the shell', () => {
       'a=(); for ((i = 0; i < 3000; i++)); do a[i]=$((i * 2)); done; echo ${#a[@]} ${a[2999]}; unset "a[2999]"; a+=(z); echo ${a[-1]} ${#a[@]}',
       '3000 5998\nz 3000\n',
     ],
-    ['e=(); echo "${#e[@]}" "${e[@]:-none}" "[${e[*]}]"; for i in "${e[@]}"; do echo no; done', '0 none []\n'],
-    ['read -ra w <<< "x y z"; echo ${#w[@]} ${w[2]}; IFS=: read -a p <<< "1:2"; echo ${p[1]}', '3 z\n2\n'],
+    [
+      'e=(); echo "${#e[@]}" "${e[@]:-none}" "[${e[*]}]"; for i in "${e[@]}"; do echo no; done',
+      '0 none []\n',
+    ],
+    [
+      'read -ra w <<< "x y z"; echo ${#w[@]} ${w[2]}; IFS=: read -a p <<< "1:2"; echo ${p[1]}',
+      '3 z\n2\n',
+    ],
     ['read a b <<< "1 2 3"; echo "$a/$b"', '1/2 3\n'],
-    ['eval "echo \\$HOME"; export V=1; env | grep ^V=; V=2 sh -c \'echo $V\'', '/home/you\nV=1\n2\n'],
+    [
+      'eval "echo \\$HOME"; export V=1; env | grep ^V=; V=2 sh -c \'echo $V\'',
+      '/home/you\nV=1\n2\n',
+    ],
   ])('%s', (line, stdout) => {
     expect(lab.line(line)).toMatchObject({ stdout, stderr: '' });
   });
@@ -79,7 +112,11 @@ describe('the language of the shell', () => {
     ['let "1)); echo ((2"', 1, 'syntax error in expression'],
     ['let', 1, 'let: expression expected'],
     ['a[1/0]=1', 1, 'division by 0'],
-    ['unset q; q[999999999999]=1; for i in {1..3}; do q+=({1..50000}); done', 1, 'an array has at most 100000 items'],
+    [
+      'unset q; q[999999999999]=1; for i in {1..3}; do q+=({1..50000}); done',
+      1,
+      'an array has at most 100000 items',
+    ],
     ['cat < none', 1, 'none: No such file or directory'],
     ['echo x > /none/a', 1, '/none/a: No such file or directory'],
     ['f() { f; }; f', 1, 'more than 60 calls within each other'],
@@ -97,17 +134,35 @@ describe('programs of the world in a shell', () => {
   it.each([
     ['etcdctl put a 1; etcdctl get a | grep 1', 'OK\n1\n'],
     ['echo v7 | etcdctl put k7; etcdctl get k7', 'OK\nk7\nv7\n\n'],
-    ['for i in 1 2 3; do etcdctl put n$i $i; done; etcdctl get --prefix n --keys-only | grep -c n', 'OK\nOK\nOK\n3\n'],
+    [
+      'for i in 1 2 3; do etcdctl put n$i $i; done; etcdctl get --prefix n --keys-only | grep -c n',
+      'OK\nOK\nOK\n3\n',
+    ],
     ['etcdctl get none && echo yes; etcdctl get --bad >/dev/null 2>&1 || echo no', 'yes\nno\n'],
     ['etcdctl bad 2>&1 >/dev/null | head -1 | cut -c1-5', 'Error\n'],
     ['ETCDCTL_API=3 etcdctl version | head -1', 'etcdctl version: 3.5.16\n'],
-    ['docker exec -it etcd etcdctl version | head -1; sudo ./bin/etcdctl version | tail -1', 'etcdctl version: 3.5.16\nAPI version: 3.5\n'],
+    [
+      'docker exec -it etcd etcdctl version | head -1; sudo ./bin/etcdctl version | tail -1',
+      'etcdctl version: 3.5.16\nAPI version: 3.5\n',
+    ],
     ['at leader: etcdctl endpoint status | cut -d, -f5', ' true\n'],
-    ["printf 'put m 1\\n\\n\\n' | etcdctl txn -i >/dev/null; etcdctl put m 2; etcdctl get m --print-value-only", 'OK\n2\n'],
-    ['etcdctl put x "$(head -c 1600000 /dev/zero | tr "\\0" x)" 2>&1', 'Error: etcdserver: request is too large\n'],
+    [
+      "printf 'put m 1\\n\\n\\n' | etcdctl txn -i >/dev/null; etcdctl put m 2; etcdctl get m --print-value-only",
+      'OK\n2\n',
+    ],
+    [
+      'etcdctl put x "$(head -c 1600000 /dev/zero | tr "\\0" x)" 2>&1',
+      'Error: etcdserver: request is too large\n',
+    ],
     ['etcdctl get a -w json > f.json; base64 -d <<< YQ==; echo; rm f.json', 'a\n'],
-    ['curl -s -o v.json http://127.0.0.1:2379/version; cut -c1-23 v.json; rm v.json', '{"etcdserver":"3.5.16",\n'],
-    ['echo \'{"key":"Zm9v"}\' > q.json; curl -s http://127.0.0.1:2379/v3/kv/range -d @q.json | jq -r .header.raft_term; rm q.json', '2\n'],
+    [
+      'curl -s -o v.json http://127.0.0.1:2379/version; cut -c1-23 v.json; rm v.json',
+      '{"etcdserver":"3.5.16",\n',
+    ],
+    [
+      'echo \'{"key":"Zm9v"}\' > q.json; curl -s http://127.0.0.1:2379/v3/kv/range -d @q.json | jq -r .header.raft_term; rm q.json',
+      '2\n',
+    ],
     [
       'curl -s -o /none/x http://127.0.0.1:2379/version; echo $?; curl -s -d @none http://127.0.0.1:2379/v3/kv/range 2>&1 | head -1',
       '23\nWarning: Couldn\'t read data from file "none", this makes an empty POST.\n',
@@ -126,7 +181,9 @@ describe('programs of the world in a shell', () => {
       stderr: 'Error: etcdserver: request is too large\n',
       code: 1,
     });
-    expect(lab.line(`echo ${'x'.repeat(4_200_000)}`).stderr).toContain('longer than 4194304 characters');
+    expect(lab.line(`echo ${'x'.repeat(4_200_000)}`).stderr).toContain(
+      'longer than 4194304 characters',
+    );
   });
 
   it('a pipe streams: what a watch says is filtered while it runs', () => {
@@ -149,18 +206,26 @@ describe('programs of the world in a shell', () => {
   });
 
   it('a job runs beside the shell, is listed, killed and waited for', () => {
-    const { stdout } = lab.line('etcdctl watch j > j.out & sleep 1; etcdctl put j 1; sleep 1; jobs; kill %1; wait; cat j.out; rm j.out');
+    const { stdout } = lab.line(
+      'etcdctl watch j > j.out & sleep 1; etcdctl put j 1; sleep 1; jobs; kill %1; wait; cat j.out; rm j.out',
+    );
     expect(stdout).toBe('OK\n[1]+  Running                 etcdctl watch j > j.out &\nPUT\nj\n1\n');
   });
 
   it('a run records the programs and files that came out of a line, never the line', () => {
     const before = lab.sim.spec().commands.length;
-    lab.line('for i in 1 2; do etcdctl put r$i $i > out.txt; done; echo $(cat out.txt) | tr O o; rm out.txt');
+    lab.line(
+      'for i in 1 2; do etcdctl put r$i $i > out.txt; done; echo $(cat out.txt) | tr O o; rm out.txt',
+    );
     const made = lab.sim
       .spec()
       .commands.slice(before)
       .map(({ command }) =>
-        command.type === 'start' ? command.argv.join(' ') : command.type === 'file' ? `${command.action} ${command.path}` : command.type,
+        command.type === 'start'
+          ? command.argv.join(' ')
+          : command.type === 'file'
+            ? `${command.action} ${command.path}`
+            : command.type,
       );
     expect(made).toEqual([
       'write /home/you/out.txt',
@@ -236,7 +301,10 @@ describe('awk, sed and the rest', () => {
     ['echo abc | xxd', '00000000: 6162 630a                                abc.\n'],
     ['basename /a/b.txt .txt; dirname /a/b.txt', 'b\n/a\n'],
     ['mkdir -p d/e; touch d/e/f; find d -type f; cp -r d g; ls g/e; rm -r d g', 'd/e/f\nf\n'],
-    ['echo x > s.sh; echo "echo run \\$1" > s.sh; sh s.sh 1; ./s.sh 2; . ./s.sh 3; rm s.sh', 'run 1\nrun 2\nrun 3\n'],
+    [
+      'echo x > s.sh; echo "echo run \\$1" > s.sh; sh s.sh 1; ./s.sh 2; . ./s.sh 3; rm s.sh',
+      'run 1\nrun 2\nrun 3\n',
+    ],
   ])('%s', (line, stdout) => {
     expect(lab.line(line)).toMatchObject({ stdout, stderr: '' });
   });
@@ -276,7 +344,14 @@ describe('Ctrl-C', () => {
 
 test('`at NODE:` gives etcdctl for v2 and for v3 the endpoint that it takes', () => {
   const v2 = new ShellFixture({ nodes: 3, enableV2: true });
-  expect(v2.line('at etcd-2: ETCDCTL_API=2 etcdctl set /a 1')).toMatchObject({ stdout: '1\n', stderr: '', code: 0 });
-  expect(v2.line('at leader: ETCDCTL_API=2 etcdctl get /a')).toMatchObject({ stdout: '1\n', code: 0 });
+  expect(v2.line('at etcd-2: ETCDCTL_API=2 etcdctl set /a 1')).toMatchObject({
+    stdout: '1\n',
+    stderr: '',
+    code: 0,
+  });
+  expect(v2.line('at leader: ETCDCTL_API=2 etcdctl get /a')).toMatchObject({
+    stdout: '1\n',
+    code: 0,
+  });
   expect(v2.line('at etcd-2: etcdctl put a 1')).toMatchObject({ stdout: 'OK\n', code: 0 });
 });

@@ -12,7 +12,14 @@ import { Pipe } from '#terminal/shell/pipe.ts';
 import { pipeStage } from '#terminal/shell/pipeline.ts';
 import { createState, fork, type Shared, type ShellState } from '#terminal/shell/state.ts';
 import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
-import { Interrupted, Scheduler, type HostWait, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
+import {
+  Interrupted,
+  Scheduler,
+  type HostWait,
+  type Task,
+  type TaskGroup,
+  type TaskHandle,
+} from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -200,8 +207,14 @@ export class ShellSession {
   /** A signal for a line; a second Ctrl-C kills what did not heed the first. */
   signal(run: Run, signal: 'INT' | 'TERM' | 'KILL'): void {
     const again = run.group.interrupted !== undefined;
-    this.#scheduler.signal(run.group, again ? 'KILL' : signal, signal === 'INT' ? 130 : signal === 'TERM' ? 143 : 137);
-    if (again) for (const process of Array.from(run.group.processes.keys())) this.#detach(process, run.group);
+    this.#scheduler.signal(
+      run.group,
+      again ? 'KILL' : signal,
+      signal === 'INT' ? 130 : signal === 'TERM' ? 143 : 137,
+    );
+    if (again)
+      for (const process of Array.from(run.group.processes.keys()))
+        this.#detach(process, run.group);
     this.#scheduler.run();
   }
 
@@ -251,24 +264,42 @@ export class ShellSession {
     yield { type: 'host', wait: { type: 'time', at: simTime(this.#setting.sim().now + micros) } };
   }
 
-  #play(words: Parameters<NonNullable<Shared<JobWait>['host']['play']>>[0], streams: Streams): Task<number, JobWait> {
+  #play(
+    words: Parameters<NonNullable<Shared<JobWait>['host']['play']>>[0],
+    streams: Streams,
+  ): Task<number, JobWait> {
     const say = (stderr: boolean, text: string): Task<void, JobWait> =>
       this.#write(stderr ? streams.stderr : streams.stdout, bytesOfText(text));
-    const file = (request: PlainFileRequest): Task<FileAnswer, JobWait> => sessionFile(this.#setting.sim(), absolute(request, this.folder));
+    const file = (request: PlainFileRequest): Task<FileAnswer, JobWait> =>
+      sessionFile(this.#setting.sim(), absolute(request, this.folder));
     const read = (path: string): Task<FileAnswer, JobWait> => file({ type: 'read', path });
     const { sim, violations, isFromDisks, possible } = this.#setting;
     return playLine(words, { sim, say, read, file, violations, isFromDisks, possible });
   }
 
   #write(sink: Sink, data: Bytes): Task<void, JobWait> {
-    return writeTo(sink, data, (path, bytes, append) => this.#shared.host.file({ type: 'write', path, data: bytes, append }));
+    return writeTo(sink, data, (path, bytes, append) =>
+      this.#shared.host.file({ type: 'write', path, data: bytes, append }),
+    );
   }
 
   #runBeside(argv: readonly string[], group: TaskGroup): Pipe {
     const pipe = new Pipe();
     const sink = { type: 'pipe', pipe } as const;
-    const streams: Streams = { stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: sink, stderr: sink };
-    this.#scheduler.spawn(pipeStage(this.#runProcess({ argv, env: {}, streams, node: undefined }, group), undefined, pipe), group);
+    const streams: Streams = {
+      stdin: Pipe.of(EMPTY_BYTES),
+      typed: false,
+      stdout: sink,
+      stderr: sink,
+    };
+    this.#scheduler.spawn(
+      pipeStage(
+        this.#runProcess({ argv, env: {}, streams, node: undefined }, group),
+        undefined,
+        pipe,
+      ),
+      group,
+    );
     return pipe;
   }
 
@@ -287,22 +318,36 @@ export class ShellSession {
     const { stdout, stderr } = streams;
     const isDirect = stdout.type === 'direct' && stderr.type === 'direct';
     const direct = (isError: boolean, data: Bytes): void => {
-      if (stdout.type === 'direct' && stderr.type === 'direct') (isError ? stderr : stdout).write(data);
+      if (stdout.type === 'direct' && stderr.type === 'direct')
+        (isError ? stderr : stdout).write(data);
     };
     this.#attached.set(process, { chunks: [], direct: isDirect ? direct : undefined });
     const columns = stdout.type === 'direct' && stdout.terminal ? this.#setting.columns : 0;
     const env = command.node === undefined ? command.env : withoutEndpoints(command.env);
     // What it does not read is for whoever reads next: `while read k; do etcdctl put $k v; done`.
     const input = streams.typed ? EMPTY_BYTES : streams.stdin.take();
-    const whole = streams.stdin.isAtEnd && (input.length === 0 || readsAtOnce(sim().core, { argv, env, columns }));
+    const whole =
+      streams.stdin.isAtEnd &&
+      (input.length === 0 || readsAtOnce(sim().core, { argv, env, columns }));
     const stdin = whole ? textOfBytes(input) : undefined;
-    const started = sim().submit({ type: 'start', process, client: name ?? client, argv, env, stdin, columns });
+    const started = sim().submit({
+      type: 'start',
+      process,
+      client: name ?? client,
+      argv,
+      env,
+      stdin,
+      columns,
+    });
     if (started.type === 'error') {
       this.#attached.delete(process);
       yield* this.#write(stderr, bytesOfText(`${started.message}\n`));
       return NOT_STARTED;
     }
-    group.processes.set(process, (signal) => void sim().submit({ type: 'signal', process, signal }));
+    group.processes.set(
+      process,
+      (signal) => void sim().submit({ type: 'signal', process, signal }),
+    );
     if (!whole) streams.stdin.unread(input);
     const feeder = whole ? undefined : this.#scheduler.spawn(this.#feed(process, streams), group);
     try {
@@ -321,15 +366,21 @@ export class ShellSession {
     const attached = this.#attached.get(process);
     let hasSaid = false;
     /** It would die of its next word: one that goes on for ever is not waited for. */
-    const isUnheard = (): boolean => hasSaid && streams.stdout.type === 'pipe' && streams.stdout.pipe.isBroken;
-    const isReady = (): boolean => (attached?.chunks.length ?? 0) > 0 || isUnheard() || sim().core.exits.has(process);
+    const isUnheard = (): boolean =>
+      hasSaid && streams.stdout.type === 'pipe' && streams.stdout.pipe.isBroken;
+    const isReady = (): boolean =>
+      (attached?.chunks.length ?? 0) > 0 || isUnheard() || sim().core.exits.has(process);
     for (;;) {
       if (!isReady()) yield { type: 'host', wait: { type: 'process', process, isReady } };
       if (isUnheard() && !sim().core.exits.has(process)) {
         sim().submit({ type: 'signal', process, signal: 'KILL' });
         throw new Interrupted(BROKEN_PIPE);
       }
-      for (let chunk = attached?.chunks.shift(); chunk !== undefined; chunk = attached?.chunks.shift())
+      for (
+        let chunk = attached?.chunks.shift();
+        chunk !== undefined;
+        chunk = attached?.chunks.shift()
+      )
         yield* this.#passOn(process, chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
       hasSaid = true;
       const end = sim().core.exits.get(process);
@@ -342,7 +393,8 @@ export class ShellSession {
     try {
       yield* this.#write(sink, data);
     } catch (error) {
-      if (error instanceof Interrupted) this.#setting.sim().submit({ type: 'signal', process, signal: 'KILL' });
+      if (error instanceof Interrupted)
+        this.#setting.sim().submit({ type: 'signal', process, signal: 'KILL' });
       throw error;
     }
   }
@@ -368,5 +420,11 @@ export class ShellSession {
 }
 
 /** `at NODE:` says where to, whatever was exported: etcdctl refuses both at once. */
-const withoutEndpoints = (env: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.entries(env).filter(([name]) => name !== 'ETCDCTL_ENDPOINTS' && name !== 'ETCDCTL_ENDPOINT'));
+const withoutEndpoints = (
+  env: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(env).filter(
+      ([name]) => name !== 'ETCDCTL_ENDPOINTS' && name !== 'ETCDCTL_ENDPOINT',
+    ),
+  );

@@ -9,7 +9,8 @@ import type { SimState } from '#sim/state/sim-state.ts';
 export function readsInput(core: SimState, name: string): boolean {
   for (const { processes } of core.clients.values()) {
     const process = processes.get(name);
-    if (process !== undefined) return core.programs[process.argv[0] ?? '']?.reads?.(process.state) ?? false;
+    if (process !== undefined)
+      return core.programs[process.argv[0] ?? '']?.reads?.(process.state) ?? false;
   }
   return false;
 }
@@ -18,8 +19,16 @@ export function readsInput(core: SimState, name: string): boolean {
  * Whether a program reads its standard input before it does anything else. It is started for this question only, which
  * changes nothing.
  */
-export function readsAtOnce(core: SimState, start: Omit<ProgramStart, 'now' | 'epochMillis' | 'profile'>): boolean {
+export function readsAtOnce(
+  core: SimState,
+  start: Omit<ProgramStart, 'now' | 'epochMillis' | 'profile'>,
+): boolean {
   const program = core.programs[start.argv[0] ?? ''];
   const { epochMillis } = core.options;
-  return program?.reads?.(program.start({ ...start, now: simTime(core.now), epochMillis, profile: newestRelease(core) }).state) ?? false;
+  return (
+    program?.reads?.(
+      program.start({ ...start, now: simTime(core.now), epochMillis, profile: newestRelease(core) })
+        .state,
+    ) ?? false
+  );
 }

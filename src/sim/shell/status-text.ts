@@ -8,9 +8,14 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 /** A table with a header, columns aligned, newline at the end. */
 export function statusText(sim: Simulator): string {
   const { slots } = sim.core;
-  const nameOf = (id: bigint): string => (id === 0n ? '-' : (slots.find((s) => s.status?.id === id)?.name ?? id.toString(16)));
-  const rows = [['MEMBER', 'STATE', 'TERM', 'VOTE', 'LEAD', 'LAST', 'COMMIT', 'APPLIED'], ...slots.map((slot) => rowOf(slot, nameOf))];
-  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
+  const nameOf = (id: bigint): string =>
+    id === 0n ? '-' : (slots.find((s) => s.status?.id === id)?.name ?? id.toString(16));
+  const rows = [
+    ['MEMBER', 'STATE', 'TERM', 'VOTE', 'LEAD', 'LAST', 'COMMIT', 'APPLIED'],
+    ...slots.map((slot) => rowOf(slot, nameOf)),
+  ];
+  const widths =
+    rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
   const table = rows.map((row) =>
     row
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))

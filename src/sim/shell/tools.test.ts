@@ -7,13 +7,20 @@ import { EXPLAINED } from '#terminal/shell/commands/explained.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();
-const prints = (line: string, stdout: string): void => expect(lab.line(line)).toMatchObject({ stdout, stderr: '' });
+const prints = (line: string, stdout: string): void =>
+  expect(lab.line(line)).toMatchObject({ stdout, stderr: '' });
 
 describe('scripts', () => {
   it.each([
-    ['set -a; source /dev/stdin <<< "FOO=bar"; set +a; BAR=no; env | grep -E "FOO|BAR"', 'FOO=bar\n'],
+    [
+      'set -a; source /dev/stdin <<< "FOO=bar"; set +a; BAR=no; env | grep -E "FOO|BAR"',
+      'FOO=bar\n',
+    ],
     ["set -o allexport; Q=1; set +o allexport; sh -c 'echo $Q'", '1\n'],
-    ["sh -c 'set -euo pipefail; echo $#; false | true; echo no'; echo $?; false | true; echo $?", '0\n1\n0\n'],
+    [
+      "sh -c 'set -euo pipefail; echo $#; false | true; echo no'; echo $?; false | true; echo $?",
+      '0\n1\n0\n',
+    ],
     ["alias e='etcdctl -w fields' k=kubectl\nalias e; unalias e", "alias e='etcdctl -w fields'\n"],
     [
       "alias etcdctl='etcdctl --command-timeout=5s'; etcdctl put al 5; unalias etcdctl; alias g='etcdctl get'; g al --print-value-only",
@@ -25,7 +32,10 @@ describe('scripts', () => {
       'lock\ncleaned\n',
     ],
     ['sh -c \'trap "echo failed" ERR; false; echo on\'', 'failed\non\n'],
-    ['while read l; do echo "<$l>"; done < <(seq 2); cat <(echo a) <(echo b); source <(echo "echo sourced")', '<1>\n<2>\na\nb\nsourced\n'],
+    [
+      'while read l; do echo "<$l>"; done < <(seq 2); cat <(echo a) <(echo b); source <(echo "echo sourced")',
+      '<1>\n<2>\na\nb\nsourced\n',
+    ],
     [
       'f() { while getopts "e:v" o; do echo $o $OPTARG; done; shift $((OPTIND - 1)); echo "$@"; }; f -v -e x rest; unset OPTIND',
       'v\ne x\nrest\n',
@@ -34,13 +44,21 @@ describe('scripts', () => {
       'mapfile -t a < <(seq 3); echo ${#a[@]} ${a[2]}; [[ v3.5.16 =~ ^v([0-9]+)\\.([0-9]+) ]] && echo ${BASH_REMATCH[1]}-${BASH_REMATCH[2]}',
       '3 3\n3-5\n',
     ],
-    ['[ $RANDOM -lt 32768 ] && [ "$RANDOM$RANDOM" != "$RANDOM$RANDOM" ] && echo differ', 'differ\n'],
-    ["printf -v n '%03d' 7; echo $n; etcdctl snapshot save /opt/s.db >/dev/null 2>&1; ls /opt", '007\ns.db\n'],
+    [
+      '[ $RANDOM -lt 32768 ] && [ "$RANDOM$RANDOM" != "$RANDOM$RANDOM" ] && echo differ',
+      'differ\n',
+    ],
+    [
+      "printf -v n '%03d' 7; echo $n; etcdctl snapshot save /opt/s.db >/dev/null 2>&1; ls /opt",
+      '007\ns.db\n',
+    ],
     ['t=$(mktemp); echo x > $t; cat $t; rm $t', 'x\n'],
   ])('%s', prints);
 
   it('a trap runs when Ctrl-C ends the script', () => {
-    lab.line('printf \'trap "echo interrupted >> log" INT\\ntrap "echo end >> log" EXIT\\nsleep 100\\n\' > long.sh');
+    lab.line(
+      'printf \'trap "echo interrupted >> log" INT\\ntrap "echo end >> log" EXIT\\nsleep 100\\n\' > long.sh',
+    );
     lab.lineWithin('sh long.sh', 1000);
     expect(lab.line('cat log; rm log').stdout).toBe('interrupted\nend\n');
   });
@@ -58,7 +76,10 @@ describe('tools', () => {
       'printf abcdef | dd bs=1 skip=2 count=3 status=none; echo; head -c 8 /dev/urandom | wc -c; tr -dc a-z0-9 < /dev/urandom | head -c 12 | wc -c',
       'cde\n8\n12\n',
     ],
-    ["printf 'a\\nb\\nc\\n' | paste -sd, -; paste -d: <(seq 2) <(seq 3 4); seq 4 | paste - -", 'a,b,c\n1:3\n2:4\n1\t2\n3\t4\n'],
+    [
+      "printf 'a\\nb\\nc\\n' | paste -sd, -; paste -d: <(seq 2) <(seq 3 4); seq 4 | paste - -",
+      'a,b,c\n1:3\n2:4\n1\t2\n3\t4\n',
+    ],
     [
       "diff <(printf '1\\n2\\n3\\n') <(printf '1\\nx\\n3\\n4\\n'); echo $?; diff <(seq 2) <(seq 2) && echo same",
       '2c2\n< 2\n---\n> x\n3a4\n> 4\n1\nsame\n',
@@ -92,7 +113,10 @@ describe('tools', () => {
 
 describe('awk', () => {
   it.each([
-    ["printf 'a 1\\nb 2\\na 3\\n' > f; awk '{s[$1]+=$2} END {for (k in s) print k, s[k]}' f", 'a 4\nb 2\n'],
+    [
+      "printf 'a 1\\nb 2\\na 3\\n' > f; awk '{s[$1]+=$2} END {for (k in s) print k, s[k]}' f",
+      'a 4\nb 2\n',
+    ],
     [
       "awk 'NR==FNR{a[$1]=$2; next} $1 in a {print $1, a[$1]}' f f; awk -F, -v OFS=: '{$1=$1; print}' <<< a,b,c; awk '{print $NF-1, $(NF-1)}' f",
       'a 3\nb 2\na 3\na:b:c\n0 a\n1 b\n2 a\n',
@@ -134,9 +158,18 @@ describe('jq', () => {
       `echo '{"kvs":[{"key":"Zm9v","value":"YmFy"}]}' | jq -c '.kvs[] | {key: .key|@base64d, value: .value|@base64d}'`,
       '{"key":"foo","value":"bar"}\n',
     ],
-    ["jq -nc 'reduce range(5) as $i (0; . + $i), [foreach (1,2,3) as $x (0; . + $x)]'", '10\n[1,3,6]\n'],
-    ["jq -nc 'def f(x): x * 2; def g($a): $a + 1; def fac: if . <= 1 then 1 else . * (. - 1 | fac) end; f(g(3)), (5 | fac)'", '8\n120\n'],
-    [`echo '[1,"a"]' | jq -c '[.[] | tonumber?], (.[1] | try tonumber catch "none")'`, '[1]\n"none"\n'],
+    [
+      "jq -nc 'reduce range(5) as $i (0; . + $i), [foreach (1,2,3) as $x (0; . + $x)]'",
+      '10\n[1,3,6]\n',
+    ],
+    [
+      "jq -nc 'def f(x): x * 2; def g($a): $a + 1; def fac: if . <= 1 then 1 else . * (. - 1 | fac) end; f(g(3)), (5 | fac)'",
+      '8\n120\n',
+    ],
+    [
+      `echo '[1,"a"]' | jq -c '[.[] | tonumber?], (.[1] | try tonumber catch "none")'`,
+      '[1]\n"none"\n',
+    ],
     [
       "echo 'a b' | jq -Rc 'split(\" \")'; printf 'a\\nb\\n' | jq -Rs .; FOO=1 jq -n 'env.FOO, $ENV.FOO'; jq -n --indent 1 '{a: 1}'",
       '["a","b"]\n"a\\nb\\n"\n"1"\n"1"\n{\n "a": 1\n}\n',
@@ -146,7 +179,10 @@ describe('jq', () => {
 
 describe('a command in a container is the command itself', () => {
   it.each([
-    ['kubectl -n kube-system exec -it etcd-master -- sh -c "ETCDCTL_API=3 etcdctl put c 1"', 'OK\n'],
+    [
+      'kubectl -n kube-system exec -it etcd-master -- sh -c "ETCDCTL_API=3 etcdctl put c 1"',
+      'OK\n',
+    ],
     [
       'docker exec $(docker ps -q -f name=etcd) etcdctl get c --print-value-only; crictl exec -it $(crictl ps -q --name etcd) etcdctl get c --print-value-only',
       '1\n1\n',
@@ -155,7 +191,10 @@ describe('a command in a container is the command itself', () => {
       'kubectl exec -n kube-system $(kubectl get pods -n kube-system -l component=etcd -o name | head -1) -c etcd -- etcdctl get c --print-value-only',
       '1\n',
     ],
-    ['crictl exec -ti $(crictl ps 2>/dev/null | grep etcd | cut -d" " -f1) etcdctl get c --print-value-only', '1\n'],
+    [
+      'crictl exec -ti $(crictl ps 2>/dev/null | grep etcd | cut -d" " -f1) etcdctl get c --print-value-only',
+      '1\n',
+    ],
   ])('%s', prints);
 });
 
@@ -184,7 +223,10 @@ describe('what would give a wrong result is refused, with what to type instead',
     ['date -s 12:00', '-d'],
     ['dd conv=ucase', 'use tr'],
     ['tar cjf a.tbz .', 'use -z'],
-    ['echo a > sum; tar cf sum.tar sum; sed s/sum/sun/ sum.tar | tar tf -', 'does not look like a tar archive'],
+    [
+      'echo a > sum; tar cf sum.tar sum; sed s/sum/sun/ sum.tar | tar tf -',
+      'does not look like a tar archive',
+    ],
     ['seq 500 > cut; tar cf - cut | head -c 1024 | tar tf -', 'Unexpected EOF'],
     ['set -k', '-e'],
     ["(x='a[x]'; echo $((x)))", 'recursion'],
@@ -219,9 +261,25 @@ describe('bytes that are not ASCII', () => {
 });
 
 it('every command refuses an option that it does not know, by its name', () => {
-  const takeAnyWord = ['echo', ':', 'true', 'false', 'test', '[', 'expr', 'let', 'getopts', 'at', 'help'];
+  const takeAnyWord = [
+    'echo',
+    ':',
+    'true',
+    'false',
+    'test',
+    '[',
+    'expr',
+    'let',
+    'getopts',
+    'at',
+    'help',
+  ];
   const ofTyping = ['complete', 'compopt', 'bind'];
-  const others = new Set([...takeAnyWord, ...ofTyping, ...Object.keys({ ...EXPLAINED, ...CONTAINER_COMMANDS })]);
+  const others = new Set([
+    ...takeAnyWord,
+    ...ofTyping,
+    ...Object.keys({ ...EXPLAINED, ...CONTAINER_COMMANDS }),
+  ]);
   const passing = Object.keys({ ...SHELL_COMMANDS, ...TOOLS })
     .filter((name) => !others.has(name))
     .flatMap((name) =>

@@ -89,11 +89,16 @@ function planCommand(core: SimState, command: SimCommand): Plan {
         'freeze',
         (t) => isRunning(t) && !isFrozen(t),
         'is not running, or frozen already',
-        (target, cause) => (target.type === 'member' ? freezeMember(core, target.slot, cause) : freezeClient(core, target.client, cause)),
+        (target, cause) =>
+          target.type === 'member'
+            ? freezeMember(core, target.slot, cause)
+            : freezeClient(core, target.client, cause),
       );
     case 'thaw':
       return planEach(core, command.nodes, 'thaw', isFrozen, 'is not frozen', (target, cause) =>
-        target.type === 'member' ? thawMember(core, target.slot, cause) : thawClient(core, target.client, cause),
+        target.type === 'member'
+          ? thawMember(core, target.slot, cause)
+          : thawClient(core, target.client, cause),
       );
     case 'wipe':
       return planMembers(
@@ -144,7 +149,9 @@ function planCommand(core: SimState, command: SimCommand): Plan {
     case 'isolate':
       return planPartition(core, command);
     case 'heal':
-      return ok((cause) => (command.all === true ? healAll(core, cause) : healNetwork(core, cause)));
+      return ok((cause) =>
+        command.all === true ? healAll(core, cause) : healNetwork(core, cause),
+      );
     case 'link':
       return planLink(core, command);
     case 'decide':
@@ -169,7 +176,8 @@ function planCommand(core: SimState, command: SimCommand): Plan {
 }
 
 const isRunning = (t: Target): boolean => t.type === 'client' || isSlotRunning(t.slot);
-const isFrozen = (t: Target): boolean => (t.type === 'client' ? t.client.frozen : t.slot.life === 'frozen');
+const isFrozen = (t: Target): boolean =>
+  t.type === 'client' ? t.client.frozen : t.slot.life === 'frozen';
 const targetName = (t: Target): string => (t.type === 'client' ? t.client.name : t.slot.name);
 
 /** Roles such as `all` pass over targets to which it cannot be done; a name must fit. */
@@ -203,7 +211,10 @@ function planKill(core: SimState, command: Extract<SimCommand, { readonly type: 
       else if (term === true) target.slot.inbox.push({ type: 'terminate', cause });
       else killMember(core, target.slot, powerLoss, cause);
     });
-  if (!isCrashPoint(at)) return problem(`no crash point ${JSON.stringify(at)}: there are ${CRASH_POINT_NAMES.join(', ')}`);
+  if (!isCrashPoint(at))
+    return problem(
+      `no crash point ${JSON.stringify(at)}: there are ${CRASH_POINT_NAMES.join(', ')}`,
+    );
   return planMembers(
     core,
     nodes,
@@ -214,34 +225,48 @@ function planKill(core: SimState, command: Extract<SimCommand, { readonly type: 
 }
 
 /** A leader has no election timer. */
-function planTimers(core: SimState, { nodes, mode }: Extract<SimCommand, { readonly type: 'timers' }>): Plan {
+function planTimers(
+  core: SimState,
+  { nodes, mode }: Extract<SimCommand, { readonly type: 'timers' }>,
+): Plan {
   const resolved = resolveTargets(core, nodes);
   if (resolved.type === 'error') return resolved;
   const slots: SimMember[] = [];
   for (const { target, explicit } of resolved.targets) {
-    if (target.type === 'client') return problem(`${target.client.name} is a client: it has no election timer`);
+    if (target.type === 'client')
+      return problem(`${target.client.name} is a client: it has no election timer`);
     if (target.slot.life === 'up' && target.slot.status?.role !== 'leader') slots.push(target.slot);
     else if (explicit)
-      return problem(`${target.slot.name} has no election timer: it ${target.slot.life === 'up' ? 'leads' : 'is not running'}`);
+      return problem(
+        `${target.slot.name} has no election timer: it ${target.slot.life === 'up' ? 'leads' : 'is not running'}`,
+      );
   }
   if (slots.length === 0) return problem('nothing to time: no member has an election timer');
   return ok((cause) => setTimers(core, slots, mode, cause));
 }
 
-function planClient(core: SimState, { client: name, retry }: Extract<SimCommand, { readonly type: 'client' }>): Plan {
+function planClient(
+  core: SimState,
+  { client: name, retry }: Extract<SimCommand, { readonly type: 'client' }>,
+): Plan {
   const refusal = refuseClient(core, name);
   if (refusal !== undefined) return problem(refusal);
   return ok((cause) => {
     const client = clientNamed(core, name);
     client.retry = retry;
-    core.events.emit('client-changed', nowOf(core), cause, { client: client.actor, setting: settingText({ retry }) });
+    core.events.emit('client-changed', nowOf(core), cause, {
+      client: client.actor,
+      setting: settingText({ retry }),
+    });
   });
 }
 
 /** Why there cannot be a client of that name. */
 function refuseClient(core: SimState, name: string): string | undefined {
   if (core.slots.some((s) => s.name === name)) return `${name} is a member, not a client`;
-  return findClient(core, name) === undefined && core.clients.size >= CLIENTS_MAX ? `there are ${CLIENTS_MAX} clients already` : undefined;
+  return findClient(core, name) === undefined && core.clients.size >= CLIENTS_MAX
+    ? `there are ${CLIENTS_MAX} clients already`
+    : undefined;
 }
 
 type MemberTarget = Extract<Target, { readonly type: 'member' }>;
@@ -257,7 +282,8 @@ function planMembers(
   if (resolved.type === 'error') return resolved;
   const slots: MemberTarget['slot'][] = [];
   for (const { target, explicit } of resolved.targets) {
-    if (target.type === 'client') return problem(`${target.client.name} is a client: play ${what} takes members`);
+    if (target.type === 'client')
+      return problem(`${target.client.name} is a client: play ${what} takes members`);
     const refusal = refuse(target.slot);
     if (refusal === undefined) slots.push(target.slot);
     else if (explicit) return problem(refusal);
@@ -268,7 +294,10 @@ function planMembers(
   });
 }
 
-function planProcess(core: SimState, command: Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' }>): Plan {
+function planProcess(
+  core: SimState,
+  command: Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' }>,
+): Plan {
   const owner = clientOfProcess(core, command.process);
   if (command.type === 'start') {
     const [program = ''] = command.argv;
@@ -279,16 +308,27 @@ function planProcess(core: SimState, command: Extract<SimCommand, { readonly typ
     if (refusal !== undefined) return problem(refusal);
     return ok((cause) => startProcess(core, command, cause));
   }
-  if (owner === undefined) return problem(`no process ${JSON.stringify(command.process)} is running`);
+  if (owner === undefined)
+    return problem(`no process ${JSON.stringify(command.process)} is running`);
   if (command.type === 'signal') {
     return ok((cause) => {
-      const event = owner.events.emit('process-signalled', nowOf(core), cause, { process: command.process, signal: command.signal });
+      const event = owner.events.emit('process-signalled', nowOf(core), cause, {
+        process: command.process,
+        signal: command.signal,
+      });
       if (command.signal === 'KILL') killProcess(core, owner, command.process, event);
       else signalGroup(core, owner, command.process, command.signal, event);
     });
   }
   return ok((cause) => {
-    if (command.data !== '') stepProcess(core, owner, command.process, { type: 'stdin', data: bytesOfText(command.data) }, cause);
+    if (command.data !== '')
+      stepProcess(
+        core,
+        owner,
+        command.process,
+        { type: 'stdin', data: bytesOfText(command.data) },
+        cause,
+      );
     if (command.end) stepProcess(core, owner, command.process, { type: 'stdin-end' }, cause);
   });
 }

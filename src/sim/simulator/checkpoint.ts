@@ -17,8 +17,15 @@ export interface Checkpoint {
 
 export function encodeCheckpoint(checkpoint: Checkpoint): Bytes {
   // With room for all from the start: growing to megabytes takes as long as writing them.
-  const parts = checkpoint.members.flatMap((m) => [m.state, m.disk, ...m.stateBlocks, ...m.diskBlocks]);
-  const w = new Writer(parts.reduce((sum, part) => sum + (part?.length ?? 0) + 8, checkpoint.world.length + 64));
+  const parts = checkpoint.members.flatMap((m) => [
+    m.state,
+    m.disk,
+    ...m.stateBlocks,
+    ...m.diskBlocks,
+  ]);
+  const w = new Writer(
+    parts.reduce((sum, part) => sum + (part?.length ?? 0) + 8, checkpoint.world.length + 64),
+  );
   w.bytes(checkpoint.world).varint(checkpoint.members.length);
   for (const member of checkpoint.members) {
     w.varint(member.actor).bool(member.state !== undefined);
@@ -41,7 +48,13 @@ export function decodeCheckpoint(bytes: Bytes): Checkpoint {
 
 function readMember(r: Reader): MemberCheckpoint {
   const actor = r.varint();
-  return { actor, state: r.bool() ? r.bytes() : undefined, disk: r.bytes(), stateBlocks: readBlocks(r), diskBlocks: readBlocks(r) };
+  return {
+    actor,
+    state: r.bool() ? r.bytes() : undefined,
+    disk: r.bytes(),
+    stateBlocks: readBlocks(r),
+    diskBlocks: readBlocks(r),
+  };
 }
 
 /** The blocks of a member's checkpoint. */
@@ -51,7 +64,8 @@ export function writeBlocks(w: Writer, blocks: readonly Bytes[]): void {
 }
 
 /** Each is a copy: blocks live longer than what they came in. */
-export const readBlocks = (r: Reader): readonly Bytes[] => Array.from({ length: r.varint() }, () => r.copy());
+export const readBlocks = (r: Reader): readonly Bytes[] =>
+  Array.from({ length: r.varint() }, () => r.copy());
 
 /** Between two instants. */
 export function takeCheckpoint(sim: Simulator, host: SyncNodeHost): Checkpoint {
@@ -65,7 +79,11 @@ export function restoreInfo(sim: Simulator, actor: number): RestoreInfo | undefi
 }
 
 /** Continues from a checkpoint with the members in `host`. @throws DecodeError */
-export function restoreCheckpoint(setup: SimSetup, checkpoint: Checkpoint, host: SyncNodeHost): Simulator {
+export function restoreCheckpoint(
+  setup: SimSetup,
+  checkpoint: Checkpoint,
+  host: SyncNodeHost,
+): Simulator {
   const sim = Simulator.restore(setup, checkpoint.world);
   for (const member of checkpoint.members) {
     const how = restoreInfo(sim, member.actor);

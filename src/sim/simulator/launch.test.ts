@@ -21,7 +21,11 @@ class Run {
 
   constructor(nodes = 3) {
     const sink = { block: (bytes: Uint8Array): void => this.#read(bytes) };
-    this.sim = Simulator.begin({ spec: newRunSpec(3, { ...defaultRunOptions(), nodes }), programs: PROGRAMS, sink });
+    this.sim = Simulator.begin({
+      spec: newRunSpec(3, { ...defaultRunOptions(), nodes }),
+      programs: PROGRAMS,
+      sink,
+    });
     this.play(3000);
   }
 
@@ -30,7 +34,9 @@ class Run {
   }
 
   #read(bytes: Uint8Array): void {
-    for (const event of decodeTrace(bytes)) if (event.type === 'log') this.logs.push({ actor: eventActor(event.id), text: event.message });
+    for (const event of decodeTrace(bytes))
+      if (event.type === 'log')
+        this.logs.push({ actor: eventActor(event.id), text: event.message });
   }
 
   /** What becomes of a command: nothing to say, or why it cannot be done. */
@@ -71,9 +77,15 @@ describe('starting a member by flags', () => {
   it('keeps the data directories of a machine apart, and finds each again by its name', () => {
     const run = new Run(1);
     const first = run.slot('default').status?.id;
-    const again = { name: 'default', peerUrls: ['http://localhost:2380'], clientUrls: ['http://localhost:2379'] };
+    const again = {
+      name: 'default',
+      peerUrls: ['http://localhost:2380'],
+      clientUrls: ['http://localhost:2379'],
+    };
     run.submit({ type: 'kill', nodes: ['default'], powerLoss: false });
-    expect(run.submit(launch({ ...again, dataDir: './b/', initialClusterToken: 'b' }))).toBeUndefined();
+    expect(
+      run.submit(launch({ ...again, dataDir: './b/', initialClusterToken: 'b' })),
+    ).toBeUndefined();
     run.play(3000);
     const second = run.slot('default').status;
     expect(second?.id).not.toBe(first);
@@ -92,17 +104,38 @@ describe('starting a member by flags', () => {
   it('changes flags for the next start, and for the restarts after it', () => {
     const run = new Run();
     run.submit({ type: 'kill', nodes: ['etcd-2'], powerLoss: false });
-    expect(run.submit({ type: 'start-member', node: 'etcd-2', changes: { snapshotCount: 10, forceNewCluster: false } })).toBeUndefined();
-    expect(run.slot('etcd-2').config).toMatchObject({ snapshotCount: 10, heartbeatMicros: 100_000 });
+    expect(
+      run.submit({
+        type: 'start-member',
+        node: 'etcd-2',
+        changes: { snapshotCount: 10, forceNewCluster: false },
+      }),
+    ).toBeUndefined();
+    expect(run.slot('etcd-2').config).toMatchObject({
+      snapshotCount: 10,
+      heartbeatMicros: 100_000,
+    });
     run.submit({ type: 'kill', nodes: ['etcd-2'], powerLoss: false });
     run.submit({ type: 'restart', nodes: ['etcd-2'] });
     expect(run.slot('etcd-2').config.snapshotCount).toBe(10);
   });
 
   it.each([
-    ['a running member', { name: 'etcd-1', ...urls(1) }, 'etcd-1 is running on etcd-1.etcd: kill it first'],
-    ['a data directory in use', { name: 'x', ...urls(4), dataDir: 'etcd-1.etcd' }, 'etcd-1 is running on etcd-1.etcd: kill it first'],
-    ['a port in use', { name: 'x', ...urls(1) }, 'listen tcp 127.0.0.1:2380: bind: address already in use (etcd-1 listens there)'],
+    [
+      'a running member',
+      { name: 'etcd-1', ...urls(1) },
+      'etcd-1 is running on etcd-1.etcd: kill it first',
+    ],
+    [
+      'a data directory in use',
+      { name: 'x', ...urls(4), dataDir: 'etcd-1.etcd' },
+      'etcd-1 is running on etcd-1.etcd: kill it first',
+    ],
+    [
+      'a port in use',
+      { name: 'x', ...urls(1) },
+      'listen tcp 127.0.0.1:2380: bind: address already in use (etcd-1 listens there)',
+    ],
     [
       'a name that is a role',
       { name: 'leader', ...urls(4) },
@@ -119,7 +152,8 @@ describe('starting a member by flags', () => {
 
   it('has room for nine machines', () => {
     const run = new Run();
-    for (let n = 4; n <= 9; n++) expect(run.submit(launch({ name: `m${n}`, ...urls(n) }))).toBeUndefined();
+    for (let n = 4; n <= 9; n++)
+      expect(run.submit(launch({ name: `m${n}`, ...urls(n) }))).toBeUndefined();
     expect(run.submit(launch({ name: 'm10', ...urls(10) }))).toBe('there are 9 members already');
   });
 
@@ -136,16 +170,25 @@ describe('starting a member by flags', () => {
     const spec = run.sim.spec();
     expect(decodeRunSpec(encodeRunSpec(spec))).toEqual({ type: 'ok', spec });
     const host = createEtcdHost();
-    const again = restoreCheckpoint({ spec, programs: PROGRAMS }, takeCheckpoint(run.sim, run.host), host);
+    const again = restoreCheckpoint(
+      { spec, programs: PROGRAMS },
+      takeCheckpoint(run.sim, run.host),
+      host,
+    );
     run.play(2000);
     advanceTo(again, host, run.sim.now);
     expect(again.traceHash()).toEqual(run.sim.traceHash());
-    expect(again.core.slots[3]?.config.settings).toEqual({ autoCompaction: { mode: 'revision', retentionRevisions: 5 } });
+    expect(again.core.slots[3]?.config.settings).toEqual({
+      autoCompaction: { mode: 'revision', retentionRevisions: 5 },
+    });
   });
 });
 
 /** The reason with which a member refused to start. */
-function refusalOf(flags: LaunchFlags, prepare: (run: Run) => void = () => undefined): string | undefined {
+function refusalOf(
+  flags: LaunchFlags,
+  prepare: (run: Run) => void = () => undefined,
+): string | undefined {
   const run = new Run();
   prepare(run);
   const refused = run.submit(launch(flags));
@@ -170,12 +213,20 @@ describe('a member that starts without data (recorded from etcd 3.4.23)', () => 
     ],
     [
       'two members of the initial cluster have one URL',
-      { name: 'm4', ...urls(4), initialCluster: ['m4', 'm5'].map((name) => ({ name, peerUrls: ['http://127.0.0.1:2680'] })) },
+      {
+        name: 'm4',
+        ...urls(4),
+        initialCluster: ['m4', 'm5'].map((name) => ({ name, peerUrls: ['http://127.0.0.1:2680'] })),
+      },
       'initial cluster m4=http://127.0.0.1:2680,m5=http://127.0.0.1:2680 has duplicate url',
     ],
     [
       'it advertises another URL',
-      { name: 'm4', ...urls(4), initialCluster: [{ name: 'm4', peerUrls: ['http://127.0.0.1:2681'] }] },
+      {
+        name: 'm4',
+        ...urls(4),
+        initialCluster: [{ name: 'm4', peerUrls: ['http://127.0.0.1:2681'] }],
+      },
       '--initial-cluster has m4=http://127.0.0.1:2681 but missing from --initial-advertise-peer-urls=http://127.0.0.1:2680 (resolved urls: "http://127.0.0.1:2680" != "http://127.0.0.1:2681")',
     ],
     [
@@ -218,7 +269,12 @@ describe('a member that starts without data (recorded from etcd 3.4.23)', () => 
   const wiped = (run: Run): void => {
     run.submit({ type: 'wipe', nodes: ['etcd-2'] });
   };
-  const two: LaunchFlags = { name: 'etcd-2', ...urls(2), initialCluster: trio, initialClusterToken: 'etcd-cluster-my' };
+  const two: LaunchFlags = {
+    name: 'etcd-2',
+    ...urls(2),
+    initialCluster: trio,
+    initialClusterToken: 'etcd-cluster-my',
+  };
 
   it('refuses to begin anew if the cluster knows that it ran before', () => {
     expect(refusalOf(two, wiped)).toBe('member 72ab37cc61e2023b has already been bootstrapped');
@@ -239,8 +295,12 @@ describe('play start', () => {
     expect(new Run().submit({ type: 'start-member', node: 'etcd-4', changes: {} })).toBe(
       'no added member waits to be started as etcd-4: add one with etcdctl member add etcd-4 --peer-urls=URL',
     );
-    expect(new Run().submit({ type: 'start-member', node: 'etcd-1', changes: {} })).toBe('etcd-1 is running: kill it first');
-    expect(new Run().submit({ type: 'start-member', node: 'followers', changes: {} })).toBe('play start takes one member, not followers');
+    expect(new Run().submit({ type: 'start-member', node: 'etcd-1', changes: {} })).toBe(
+      'etcd-1 is running: kill it first',
+    );
+    expect(new Run().submit({ type: 'start-member', node: 'followers', changes: {} })).toBe(
+      'play start takes one member, not followers',
+    );
   });
 });
 
@@ -258,16 +318,26 @@ describe('a member of another cluster', () => {
   it('at the address of one that was added is not listened to, nor listens; both logs say so once', () => {
     const run = new Run();
     run.play(6000);
-    expect(run.submit(etcdctl('add', 'member', 'add', 'etcd-4', '--peer-urls=http://127.0.0.1:2680'))).toBeUndefined();
+    expect(
+      run.submit(etcdctl('add', 'member', 'add', 'etcd-4', '--peer-urls=http://127.0.0.1:2680')),
+    ).toBeUndefined();
     run.play(1000);
-    expect(run.submit(launch({ name: 'etcd-4', ...urls(4), initialClusterToken: 'another' }))).toBeUndefined();
+    expect(
+      run.submit(launch({ name: 'etcd-4', ...urls(4), initialClusterToken: 'another' })),
+    ).toBeUndefined();
     run.play(5000);
     expect(run.slot('etcd-4').status).toMatchObject({ role: 'leader', lastIndex: 4 });
     const mismatches = run.logs.filter(({ text }) => text === 'request cluster ID mismatch');
     expect(mismatches).toEqual([{ actor: 4, text: 'request cluster ID mismatch' }]);
-    const ignored = run.logs.filter(({ text }) => text === 'request sent was ignored by remote peer due to cluster ID mismatch');
+    const ignored = run.logs.filter(
+      ({ text }) => text === 'request sent was ignored by remote peer due to cluster ID mismatch',
+    );
     expect(ignored).toHaveLength(1);
-    expect(run.sim.core.slots.slice(0, 3).map((s) => s.cluster?.members.filter((m) => m.name === '').length)).toEqual([1, 1, 1]);
+    expect(
+      run.sim.core.slots
+        .slice(0, 3)
+        .map((s) => s.cluster?.members.filter((m) => m.name === '').length),
+    ).toEqual([1, 1, 1]);
   });
 });
 
@@ -277,9 +347,14 @@ describe('a data directory', () => {
     run.play(6000);
     expect(run.submit(etcdctl('remove', 'member', 'remove', '470f778210a711ed'))).toBeUndefined();
     run.play(3000);
-    expect(run.slot('etcd-3')).toMatchObject({ life: 'dead', crash: 'the member has been permanently removed from the cluster' });
+    expect(run.slot('etcd-3')).toMatchObject({
+      life: 'dead',
+      crash: 'the member has been permanently removed from the cluster',
+    });
     run.play(6000);
-    expect(run.submit(etcdctl('add', 'member', 'add', 'etcd-3', '--peer-urls=http://127.0.0.1:2580'))).toBeUndefined();
+    expect(
+      run.submit(etcdctl('add', 'member', 'add', 'etcd-3', '--peer-urls=http://127.0.0.1:2580')),
+    ).toBeUndefined();
     run.play(1000);
     // Its directory holds a log: what the flags say of the cluster is not looked at.
     expect(run.submit({ type: 'start-member', node: 'etcd-3', changes: {} })).toBeUndefined();

@@ -66,10 +66,13 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
 /** Fills a fresh core. @throws DecodeError if the bytes are no saved world, or of another cluster */
 export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   const plain = decodePlain(bytes) as unknown as Partial<SavedSimState>; // checked below as far as a damaged file can be told from a whole one
-  if (typeof plain !== 'object' || plain.format !== FORMAT) throw new DecodeError('not a saved world of this format');
+  if (typeof plain !== 'object' || plain.format !== FORMAT)
+    throw new DecodeError('not a saved world of this format');
   const state = plain as SavedSimState; // the format was written by saveSim
   if (state.seats.length < core.slots.length)
-    throw new DecodeError(`a world of ${state.seats.length} members, expected at least ${core.slots.length}`);
+    throw new DecodeError(
+      `a world of ${state.seats.length} members, expected at least ${core.slots.length}`,
+    );
   core.now = state.now;
   core.events = new TraceWriter(0, state.nextEvent);
   for (const saved of state.clients) core.clients.set(saved.actor, restoreClient(saved));
@@ -77,7 +80,8 @@ export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   core.links.restore(state.links);
   for (const [i, saved] of state.seats.entries()) {
     const name = core.slots[i]?.name ?? saved.name; // members that were launched later come with the state
-    if (name !== saved.name) throw new DecodeError(`member ${i + 1} is ${saved.name}, expected ${name}`);
+    if (name !== saved.name)
+      throw new DecodeError(`member ${i + 1} is ${saved.name}, expected ${name}`);
     core.slots[i] = restoreSimMember(saved, core.slots[i]);
   }
   for (const [id, actor] of state.ids) core.slotById.set(id, simMemberOf(core, actor));

@@ -14,7 +14,8 @@ const replay = (script: string): Simulator => {
     { text: script, programs: PROGRAMS, print: () => undefined, output: () => undefined },
     createEtcdHost(),
   );
-  if (failure !== undefined) throw new Error(`line ${failure.line}: ${failure.text}: ${failure.message}`);
+  if (failure !== undefined)
+    throw new Error(`line ${failure.line}: ${failure.text}: ${failure.message}`);
   return sim;
 };
 
@@ -57,7 +58,13 @@ const action = fc.oneof(
     weight: 1,
     arbitrary: fc.record({
       type: fc.constant('typed' as const),
-      text: fc.constantFrom('etcdctl watch -i', 'etcdctl txn -i', 'etcdctl put typed', 'etcdctl lock l', 'etcdctl watch a --rev 1'),
+      text: fc.constantFrom(
+        'etcdctl watch -i',
+        'etcdctl txn -i',
+        'etcdctl put typed',
+        'etcdctl lock l',
+        'etcdctl watch a --rev 1',
+      ),
       input: fc.constantFrom('watch a\n', 'value("a") = "1"\n\nput a 3\n\nget a\n\n', 'x', ''),
       end: fc.boolean(),
       millis: fc.nat(700),
@@ -68,15 +75,19 @@ const action = fc.oneof(
 describe('play script', () => {
   it('prints a scenario that gives the same trace, whatever was done', () => {
     fc.assert(
-      fc.property(fc.array(action, { minLength: 1, maxLength: 7 }), fc.constantFrom(1, 3), (actions, nodes) => {
-        const lab = new ShellFixture({ nodes }, {}, 100);
-        for (const a of actions) {
-          if (a.type === 'line') lab.lineWithin(a.text, 4000);
-          else lab.typed(a.text, a.input, a.end, a.millis);
-        }
-        const script = runScript(lab.sim);
-        expect(replay(script).traceHash()).toEqual(lab.sim.traceHash());
-      }),
+      fc.property(
+        fc.array(action, { minLength: 1, maxLength: 7 }),
+        fc.constantFrom(1, 3),
+        (actions, nodes) => {
+          const lab = new ShellFixture({ nodes }, {}, 100);
+          for (const a of actions) {
+            if (a.type === 'line') lab.lineWithin(a.text, 4000);
+            else lab.typed(a.text, a.input, a.end, a.millis);
+          }
+          const script = runScript(lab.sim);
+          expect(replay(script).traceHash()).toEqual(lab.sim.traceHash());
+        },
+      ),
       { numRuns: 25 },
     );
   });
@@ -89,7 +100,9 @@ describe('play script', () => {
     const loaded = loadScenario('run.play', script, PROGRAMS);
     expect(loaded.type === 'ok' ? loaded.spec : loaded.message).toEqual(lab.sim.spec());
     expect(script).toContain('--snapshot-count=10');
-    expect(script).toContain('play exec main/1 --client=you --columns=80 --stdin= -- etcdctl put a 1');
+    expect(script).toContain(
+      'play exec main/1 --client=you --columns=80 --stdin= -- etcdctl put a 1',
+    );
   });
 
   it('leads to members with certificates, a mirror and a cluster that found itself', () => {
@@ -98,24 +111,32 @@ describe('play script', () => {
     const at = (port: number, scheme: string): string =>
       `--listen-client-urls ${scheme}://127.0.0.1:${port} --advertise-client-urls ${scheme}://127.0.0.1:${port} ` +
       `--listen-peer-urls http://127.0.0.1:${port + 1} --initial-advertise-peer-urls http://127.0.0.1:${port + 1}`;
-    lab.line('play certs; curl -s -X PUT http://127.0.0.1:2379/v2/keys/d/t/_config/size -d value=1');
+    lab.line(
+      'play certs; curl -s -X PUT http://127.0.0.1:2379/v2/keys/d/t/_config/size -d value=1',
+    );
     lab.line(
       `etcd --name safe ${at(3379, 'https')} --initial-cluster safe=http://127.0.0.1:3380 --cert-file server.pem --key-file server-key.pem 2> safe.log &`,
     );
-    lab.line(`etcd --name found ${at(4379, 'http')} --discovery http://127.0.0.1:2379/v2/keys/d/t 2> found.log &`);
+    lab.line(
+      `etcd --name found ${at(4379, 'http')} --discovery http://127.0.0.1:2379/v2/keys/d/t 2> found.log &`,
+    );
     lab.pass(3000);
     lab.line(
       'etcdctl make-mirror 127.0.0.1:4379 & etcdctl make-mirror --dest-cacert ca.pem 127.0.0.1:3379 & sleep 1; etcdctl put a 1; sleep 1',
     );
     lab.line('etcdctl --endpoints https://127.0.0.1:3379 --command-timeout=1s get a');
-    expect(lab.line('etcdctl --endpoints 127.0.0.1:4379 get a; etcdctl --endpoints 127.0.0.1:3379 --cacert ca.pem get a').stdout).toBe(
-      'a\n1\na\n1\n',
-    );
+    expect(
+      lab.line(
+        'etcdctl --endpoints 127.0.0.1:4379 get a; etcdctl --endpoints 127.0.0.1:3379 --cacert ca.pem get a',
+      ).stdout,
+    ).toBe('a\n1\na\n1\n');
     expect(replay(runScript(lab.sim)).traceHash()).toEqual(lab.sim.traceHash());
   });
 
   it('keeps commands of the same instant together', () => {
-    const sim = replay('play new --seed 3\n@2s play freeze 1\n\n# both at once\n@2s play thaw 1\n@2s play kill 2\n@3s play status\n');
+    const sim = replay(
+      'play new --seed 3\n@2s play freeze 1\n\n# both at once\n@2s play thaw 1\n@2s play kill 2\n@3s play status\n',
+    );
     expect(sim.spec().commands.map(({ at }) => at)).toEqual([2_000_000, 2_000_000, 2_000_000]);
     const first = replay('play new\n@0s play kill 1\n@1s play status\n');
     expect(first.spec().commands.map(({ at }) => at)).toEqual([0]);
@@ -142,11 +163,16 @@ describe('play load', () => {
   });
 
   it('goes on after a line whose command there is not, once others were commands', () => {
-    expect(loadScenario('f', 'play new\nkubectl get pods\nplay run 10ms\n', PROGRAMS)).toMatchObject({ type: 'ok' });
+    expect(
+      loadScenario('f', 'play new\nkubectl get pods\nplay run 10ms\n', PROGRAMS),
+    ).toMatchObject({ type: 'ok' });
   });
 
   it('of a file that never ends gives up', () => {
     const loaded = loadScenario('f', 'play new\nplay run 1h\n', PROGRAMS, 2000);
-    expect(loaded).toMatchObject({ type: 'error', message: 'f: longer than 2000 instants; npm run scenario plays files of any length' });
+    expect(loaded).toMatchObject({
+      type: 'error',
+      message: 'f: longer than 2000 instants; npm run scenario plays files of any length',
+    });
   });
 });

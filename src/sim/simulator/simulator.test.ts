@@ -6,7 +6,12 @@ import type { SimCommand } from '#terminal/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { NO_EVENT, simTime } from '#base/brand.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
+import {
+  decodeCheckpoint,
+  encodeCheckpoint,
+  restoreCheckpoint,
+  takeCheckpoint,
+} from '#sim/simulator/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { performWork, type MemberResult } from '#sim/state/member-host.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
@@ -28,7 +33,8 @@ function toyRun(nodes = 3, seed = 7, commands: RunSpec['commands'] = []) {
     programs: TOY_PROGRAMS,
     sink: { block: (bytes: Uint8Array) => events.push(...decodeTrace(bytes)) },
     listener: {
-      output: (process: string, _stderr: boolean, data: Uint8Array) => said.push(`${process}: ${fromUtf8(data).trim()}`),
+      output: (process: string, _stderr: boolean, data: Uint8Array) =>
+        said.push(`${process}: ${fromUtf8(data).trim()}`),
       exited: (process: string, code: number) => said.push(`${process} exits ${code}`),
       refused: (_at: number, message: string) => refused.push(message),
     },
@@ -41,7 +47,17 @@ function toyRun(nodes = 3, seed = 7, commands: RunSpec['commands'] = []) {
   };
   const start = (process: string, argv: string[], client = 'client') =>
     submit({ type: 'start', process, client, argv, env: {}, stdin: undefined, columns: 0 });
-  return { sim, host, events, said, refused, setup, submit, start, until: (t: number) => advanceTo(sim, host, ms(t)) };
+  return {
+    sim,
+    host,
+    events,
+    said,
+    refused,
+    setup,
+    submit,
+    start,
+    until: (t: number) => advanceTo(sim, host, ms(t)),
+  };
 }
 
 const A = '127.0.0.1:2379';
@@ -86,27 +102,62 @@ describe('a run is deterministic', () => {
 
   it('continues from a checkpoint as if it had never stopped, wherever it was taken', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 1200 }), fc.integer({ min: 1, max: 50 }), (at, seed) => {
-        const commands = [
-          { at: 150_000, command: { type: 'start', process: 'p', client: 'c', argv: ['ask', A, '900'], env: {}, stdin: 'x', columns: 0 } },
-          { at: 300_000, command: { type: 'freeze', nodes: ['etcd-1'] } },
-          { at: 420_500, command: { type: 'partition', sides: [['etcd-1'], ['etcd-2']] } },
-          { at: 700_000, command: { type: 'thaw', nodes: ['etcd-1'] } },
-          { at: 700_000, command: { type: 'start', process: 'q', client: 'c', argv: ['ask', A], env: {}, stdin: undefined, columns: 0 } },
-          { at: 702_000, command: { type: 'kill', nodes: ['etcd-3'], powerLoss: true } },
-          { at: 900_000, command: { type: 'link', from: 'c', to: 'etcd-1', both: true, settings: { cut: true } } },
-          { at: 1_000_000, command: { type: 'heal' } },
-        ] satisfies RunSpec['commands'];
-        const whole = toyRun(3, seed, commands);
-        whole.until(1500);
-        const first = toyRun(3, seed, commands);
-        first.until(at);
-        const bytes = encodeCheckpoint(takeCheckpoint(first.sim, first.host));
-        const host = new InProcessHost(TOY_KIND);
-        const second = restoreCheckpoint(first.setup, decodeCheckpoint(bytes), host);
-        advanceTo(second, host, ms(1500));
-        expect(second.traceHash()).toEqual(whole.sim.traceHash());
-      }),
+      fc.property(
+        fc.integer({ min: 1, max: 1200 }),
+        fc.integer({ min: 1, max: 50 }),
+        (at, seed) => {
+          const commands = [
+            {
+              at: 150_000,
+              command: {
+                type: 'start',
+                process: 'p',
+                client: 'c',
+                argv: ['ask', A, '900'],
+                env: {},
+                stdin: 'x',
+                columns: 0,
+              },
+            },
+            { at: 300_000, command: { type: 'freeze', nodes: ['etcd-1'] } },
+            { at: 420_500, command: { type: 'partition', sides: [['etcd-1'], ['etcd-2']] } },
+            { at: 700_000, command: { type: 'thaw', nodes: ['etcd-1'] } },
+            {
+              at: 700_000,
+              command: {
+                type: 'start',
+                process: 'q',
+                client: 'c',
+                argv: ['ask', A],
+                env: {},
+                stdin: undefined,
+                columns: 0,
+              },
+            },
+            { at: 702_000, command: { type: 'kill', nodes: ['etcd-3'], powerLoss: true } },
+            {
+              at: 900_000,
+              command: {
+                type: 'link',
+                from: 'c',
+                to: 'etcd-1',
+                both: true,
+                settings: { cut: true },
+              },
+            },
+            { at: 1_000_000, command: { type: 'heal' } },
+          ] satisfies RunSpec['commands'];
+          const whole = toyRun(3, seed, commands);
+          whole.until(1500);
+          const first = toyRun(3, seed, commands);
+          first.until(at);
+          const bytes = encodeCheckpoint(takeCheckpoint(first.sim, first.host));
+          const host = new InProcessHost(TOY_KIND);
+          const second = restoreCheckpoint(first.setup, decodeCheckpoint(bytes), host);
+          advanceTo(second, host, ms(1500));
+          expect(second.traceHash()).toEqual(whole.sim.traceHash());
+        },
+      ),
       { numRuns: 60 },
     );
   });
@@ -129,7 +180,11 @@ it('a command given at the time of a recorded one follows it, and what would com
   run.sim.advanceTo(ms(500));
   run.submit({ type: 'restart', nodes: ['etcd-1'] });
   run.until(1000);
-  expect(run.sim.core.slots.map((s) => `${s.life} ${s.incarnation}`)).toEqual(['up 2', 'up 1', 'up 1']);
+  expect(run.sim.core.slots.map((s) => `${s.life} ${s.incarnation}`)).toEqual([
+    'up 2',
+    'up 1',
+    'up 1',
+  ]);
   expect(run.sim.spec().commands.map((c) => c.at)).toEqual([500_000, 500_000]);
 });
 
@@ -137,7 +192,11 @@ describe('the network', () => {
   it('delivers on the grid, within the latency range, first in first out', () => {
     const run = toyRun();
     run.until(3000);
-    const sentAt = new Map(run.events.flatMap((e) => (e.type === 'message-sent' ? [[e.id as number, e.at] as const] : [])));
+    const sentAt = new Map(
+      run.events.flatMap((e) =>
+        e.type === 'message-sent' ? [[e.id as number, e.at] as const] : [],
+      ),
+    );
     const last = new Map<string, number>();
     let delivered = 0;
     for (const e of run.events) {
@@ -161,29 +220,52 @@ describe('the network', () => {
     const from = run.events.length;
     run.until(1000);
     const later = run.events.slice(from);
-    for (const e of later) if (e.type === 'message-delivered') expect([e.from, e.to].includes(3)).toBe(false);
+    for (const e of later)
+      if (e.type === 'message-delivered') expect([e.from, e.to].includes(3)).toBe(false);
     const lost = later.filter((e) => e.type === 'message-lost');
     expect(lost.length).toBeGreaterThan(10);
     for (const e of lost) expect(e).toMatchObject({ reason: 'cut' });
     run.submit({ type: 'heal' });
     const healed = run.events.length;
     run.until(1200);
-    expect(run.events.slice(healed).some((e) => e.type === 'message-delivered' && e.to === 3)).toBe(true);
+    expect(run.events.slice(healed).some((e) => e.type === 'message-delivered' && e.to === 3)).toBe(
+      true,
+    );
   });
 
   it('a one-way cut cuts one way', () => {
     const run = toyRun();
-    run.submit({ type: 'link', from: 'etcd-1', to: 'etcd-2', both: false, settings: { cut: true } });
+    run.submit({
+      type: 'link',
+      from: 'etcd-1',
+      to: 'etcd-2',
+      both: false,
+      settings: { cut: true },
+    });
     run.until(1000);
-    const pairs = new Set(run.events.flatMap((e) => (e.type === 'message-delivered' ? [`${e.from}>${e.to}`] : [])));
+    const pairs = new Set(
+      run.events.flatMap((e) => (e.type === 'message-delivered' ? [`${e.from}>${e.to}`] : [])),
+    );
     expect(pairs.has('1>2')).toBe(false);
     expect(pairs.has('2>1')).toBe(true);
   });
 
   it('loses, doubles and reorders as it is told', () => {
     const run = toyRun();
-    run.submit({ type: 'link', from: 'etcd-1', to: 'etcd-2', both: false, settings: { loss: 0.5 } });
-    run.submit({ type: 'link', from: 'etcd-1', to: 'etcd-3', both: false, settings: { duplicate: 1 } });
+    run.submit({
+      type: 'link',
+      from: 'etcd-1',
+      to: 'etcd-2',
+      both: false,
+      settings: { loss: 0.5 },
+    });
+    run.submit({
+      type: 'link',
+      from: 'etcd-1',
+      to: 'etcd-3',
+      both: false,
+      settings: { duplicate: 1 },
+    });
     run.submit({
       type: 'link',
       from: 'etcd-2',
@@ -193,7 +275,8 @@ describe('the network', () => {
     });
     run.until(10_000);
     const delivered = run.events.filter((e) => e.type === 'message-delivered');
-    const between = (from: number, to: number) => delivered.filter((e) => e.from === from && e.to === to).map((e) => e.sent);
+    const between = (from: number, to: number) =>
+      delivered.filter((e) => e.from === from && e.to === to).map((e) => e.sent);
     expect(between(1, 2).length).toBeGreaterThan(25);
     expect(between(1, 2).length).toBeLessThan(75);
     expect(between(1, 3).length).toBeGreaterThan(190);
@@ -206,7 +289,9 @@ describe('the network', () => {
     run.submit(kill('etcd-2'));
     run.until(300);
     expect(JSON.stringify(run.host.inspect(1, { type: 'raft' }))).toContain('unreachable');
-    expect(run.events.some((e) => e.type === 'message-lost' && e.to === 2 && e.reason === 'dead')).toBe(true);
+    expect(
+      run.events.some((e) => e.type === 'message-lost' && e.to === 2 && e.reason === 'dead'),
+    ).toBe(true);
   });
 });
 
@@ -222,7 +307,9 @@ describe('members', () => {
     run.submit({ type: 'thaw', nodes: ['etcd-2'] });
     run.until(1100);
     expect(run.said.at(-1)).toBe('p exits 0');
-    expect(run.events.filter((e) => e.type === 'message-delivered' && e.to === 2).length).toBeGreaterThan(15);
+    expect(
+      run.events.filter((e) => e.type === 'message-delivered' && e.to === 2).length,
+    ).toBeGreaterThan(15);
   });
 
   it('a killed one keeps what was flushed, and only that at a power loss', () => {
@@ -231,7 +318,11 @@ describe('members', () => {
       [true, 0],
     ] as const) {
       const run = toyRun(1);
-      run.submit({ type: 'disk', nodes: ['default'], settings: { walLatency: { minMicros: 50_000, maxMicros: 50_000 } } });
+      run.submit({
+        type: 'disk',
+        nodes: ['default'],
+        settings: { walLatency: { minMicros: 50_000, maxMicros: 50_000 } },
+      });
       run.start('p', ['ask', 'localhost:2379']);
       run.until(10);
       run.submit({ type: 'kill', nodes: ['1'], powerLoss });
@@ -256,7 +347,8 @@ describe('members', () => {
     const run = toyRun();
     run.submit({ type: 'clock', nodes: ['etcd-1'], rate: 2 });
     run.until(5000);
-    const woken = (member: number) => run.events.filter((e) => e.type === 'member-woken' && e.member === member).length;
+    const woken = (member: number) =>
+      run.events.filter((e) => e.type === 'member-woken' && e.member === member).length;
     expect(woken(2)).toBe(50);
     expect(woken(1)).toBe(100);
   });
@@ -266,8 +358,15 @@ describe('members', () => {
     run.until(50);
     const { work } = run.sim.collect();
     const halt = { type: 'assertion', message: 'a rule is broken', event: NO_EVENT } as const;
-    const broken = ({ actor, outputs }: MemberResult): MemberResult => ({ actor, outputs: outputs.map((output) => ({ ...output, halt })) });
-    run.sim.complete(work.map((w) => performWork(run.host, w)).map((result) => (result.actor === 2 ? broken(result) : result)));
+    const broken = ({ actor, outputs }: MemberResult): MemberResult => ({
+      actor,
+      outputs: outputs.map((output) => ({ ...output, halt })),
+    });
+    run.sim.complete(
+      work
+        .map((w) => performWork(run.host, w))
+        .map((result) => (result.actor === 2 ? broken(result) : result)),
+    );
     run.until(250);
     expect(run.sim.core.slots[1]).toMatchObject({ life: 'crashed', crash: 'a rule is broken' });
     expect(run.events.some((e) => e.type === 'member-crashed' && e.member === 2)).toBe(true);
@@ -282,7 +381,10 @@ describe('clients', () => {
     const run = toyRun();
     run.start('p', ['ask', 'http://localhost:2479']);
     run.until(100);
-    expect(run.said).toEqual([expect.stringMatching(/^p: answer etcd-2 \d+$/) as unknown as string, 'p exits 0']);
+    expect(run.said).toEqual([
+      expect.stringMatching(/^p: answer etcd-2 \d+$/) as unknown as string,
+      'p exits 0',
+    ]);
   });
 
   it('is refused by a dead member and by a port where nobody listens', () => {
@@ -303,7 +405,10 @@ describe('clients', () => {
     expect(run.said).toEqual(['q: timeout', 'q exits 1']);
     run.submit({ type: 'heal' });
     run.until(1100);
-    expect(run.said.slice(2)).toEqual([expect.stringMatching(/^p: answer/) as unknown as string, 'p exits 0']);
+    expect(run.said.slice(2)).toEqual([
+      expect.stringMatching(/^p: answer/) as unknown as string,
+      'p exits 0',
+    ]);
   });
 
   it('gets signals and input', () => {
@@ -339,10 +444,27 @@ describe('commands that cannot be done say why', () => {
     ],
     [{ type: 'partition', sides: [['etcd-1'], ['1', '2']] }, 'etcd-1 stands on two sides'],
     [{ type: 'signal', process: 'x', signal: 'INT' }, 'no process "x" is running'],
-    [{ type: 'start', process: 'p', client: 'c', argv: ['vim'], env: {}, stdin: undefined, columns: 0 }, 'vim: command not found'],
-    [{ type: 'message', event: 12, action: 'drop', delayMicros: 0 }, 'no message 12 is on its way between members'],
+    [
+      {
+        type: 'start',
+        process: 'p',
+        client: 'c',
+        argv: ['vim'],
+        env: {},
+        stdin: undefined,
+        columns: 0,
+      },
+      'vim: command not found',
+    ],
+    [
+      { type: 'message', event: 12, action: 'drop', delayMicros: 0 },
+      'no message 12 is on its way between members',
+    ],
     [{ type: 'decide', event: 12, does: 'grant' }, 'no message 12 is on its way between members'],
-    [{ type: 'decide', event: 12, does: 'grant', index: 3 }, 'command: an index is said with commit, and with nothing else'],
+    [
+      { type: 'decide', event: 12, does: 'grant', index: 3 },
+      'command: an index is said with commit, and with nothing else',
+    ],
   ];
   it.each(cases)('%j', (command, message) => {
     const run = toyRun();
@@ -362,14 +484,20 @@ describe('commands that cannot be done say why', () => {
 it('faults on one message', () => {
   const run = toyRun();
   run.until(100);
-  const flights = run.sim.core.agenda.sorted().flatMap(({ item }) => (item.type === 'peer' ? [item.flight] : []));
+  const flights = run.sim.core.agenda
+    .sorted()
+    .flatMap(({ item }) => (item.type === 'peer' ? [item.flight] : []));
   const [a, b, c] = flights;
-  if (a === undefined || b === undefined || c === undefined) throw new Error('no messages in flight');
+  if (a === undefined || b === undefined || c === undefined)
+    throw new Error('no messages in flight');
   run.submit({ type: 'message', event: a.sent, action: 'drop', delayMicros: 0 });
   run.submit({ type: 'message', event: b.sent, action: 'duplicate', delayMicros: 0 });
   run.submit({ type: 'message', event: c.sent, action: 'delay', delayMicros: 30_000 });
   run.until(190);
-  const of = (sent: number) => run.events.filter((e) => (e.type === 'message-delivered' || e.type === 'message-lost') && e.sent === sent);
+  const of = (sent: number) =>
+    run.events.filter(
+      (e) => (e.type === 'message-delivered' || e.type === 'message-lost') && e.sent === sent,
+    );
   expect(of(a.sent)).toMatchObject([{ type: 'message-lost', reason: 'dropped' }]);
   expect(of(b.sent).map((e) => e.type)).toEqual(['message-delivered', 'message-delivered']);
   expect(of(c.sent)).toMatchObject([{ type: 'message-delivered', at: c.arrivesAt + 30_000 }]);

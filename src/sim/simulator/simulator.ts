@@ -23,7 +23,14 @@ import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';
 import { canonicalCommand } from '#sim/run/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime, noteBegun, noteDatabase, reseedSimMember, worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import {
+  memberTime,
+  noteBegun,
+  noteDatabase,
+  reseedSimMember,
+  worldTime,
+  type SimMember,
+} from '#sim/state/sim-member.ts';
 import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
@@ -31,7 +38,13 @@ import { loadSim, saveSim } from '#sim/simulator/save.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { scheduleSave } from '#sim/faults/disks.ts';
 import { sendPeerMessage, sendReply } from '#sim/network/sending.ts';
-import { createCore, flushEvents, nowOf, type SimState, type SimListener } from '#sim/state/sim-state.ts';
+import {
+  createCore,
+  flushEvents,
+  nowOf,
+  type SimState,
+  type SimListener,
+} from '#sim/state/sim-state.ts';
 
 /** The work of one moment of virtual time. */
 export interface StepBatch {
@@ -41,7 +54,9 @@ export interface StepBatch {
 }
 
 /** A command that was accepted, with the virtual time (µs) at which it is applied, or why it cannot be done. */
-export type SubmitResult = { readonly type: 'ok'; readonly at: SimTime } | { readonly type: 'error'; readonly message: string };
+export type SubmitResult =
+  | { readonly type: 'ok'; readonly at: SimTime }
+  | { readonly type: 'error'; readonly message: string };
 
 export interface SimSetup {
   readonly spec: RunSpec;
@@ -65,7 +80,10 @@ function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
   return canonical.type === 'ok' ? { at, command: canonical.command } : { at, command };
 }
 
-function inOrderOf(work: readonly MemberWork[], results: readonly MemberResult[]): readonly MemberResult[] {
+function inOrderOf(
+  work: readonly MemberWork[],
+  results: readonly MemberResult[],
+): readonly MemberResult[] {
   if (results.every(({ actor }, i) => actor === work[i]?.actor)) return results;
   const sorted = results.toSorted((a, b) => a.actor - b.actor);
   for (const [i, { actor }] of sorted.entries()) {
@@ -108,12 +126,19 @@ export class Simulator {
    * their canonical form.
    */
   static begin(given: SimSetup): Simulator {
-    const setup = { ...given, spec: { ...given.spec, commands: given.spec.commands.map(canonicalTimed) } };
+    const setup = {
+      ...given,
+      spec: { ...given.spec, commands: given.spec.commands.map(canonicalTimed) },
+    };
     const { engine, seed, options } = setup.spec;
     const core = createCore(seed, options, setup.programs);
     const sim = new Simulator(setup, core);
     const plain = options as unknown as Serializable; // RunOptions is plain data without an index signature
-    const started = core.events.emit('run-started', simTime(0), NO_EVENT, { engine, seed, options: encodePlain(plain) });
+    const started = core.events.emit('run-started', simTime(0), NO_EVENT, {
+      engine,
+      seed,
+      options: encodePlain(plain),
+    });
     for (const slot of core.slots) startMember(core, slot, started);
     return sim;
   }
@@ -226,7 +251,8 @@ export class Simulator {
       kept -= this.#applied;
       this.#discardApplied();
     }
-    if (kept >= COMMANDS_MAX) return { type: 'error', message: `a run has at most ${COMMANDS_MAX} commands` };
+    if (kept >= COMMANDS_MAX)
+      return { type: 'error', message: `a run has at most ${COMMANDS_MAX} commands` };
     if (this.#applied === kept) {
       // Only then the world is as the command will find it; one that follows an unplayed one is checked when it is
       // applied.
@@ -249,7 +275,10 @@ export class Simulator {
    * of all that are left. They are no part of the run until their time has come.
    */
   foresee(commands: readonly TimedCommand[]): void {
-    assert(this.#applied === this.#commands.length, 'what is foreseen comes after all that was done');
+    assert(
+      this.#applied === this.#commands.length,
+      'what is foreseen comes after all that was done',
+    );
     this.#foreseen = commands.map(canonicalTimed);
   }
 
@@ -272,7 +301,10 @@ export class Simulator {
   /** Time (µs) of the next instant; undefined if nothing will ever happen again. */
   nextStepAt(): SimTime | undefined {
     const core = this.#core;
-    let next = Math.min(this.#commands[this.#applied]?.at ?? Infinity, this.#foreseen[0]?.at ?? Infinity);
+    let next = Math.min(
+      this.#commands[this.#applied]?.at ?? Infinity,
+      this.#foreseen[0]?.at ?? Infinity,
+    );
     next = Math.min(next, core.agenda.nextAt ?? Infinity);
     for (const slot of core.slots) {
       if (slot.ops.length > 0) return nowOf(core);
@@ -307,7 +339,12 @@ export class Simulator {
       this.#foreseen = this.#foreseen.slice(due.length);
     }
     this.#applyCommands();
-    for (let item = core.agenda.take(core.now); item !== undefined; item = core.agenda.take(core.now)) deliver(core, item);
+    for (
+      let item = core.agenda.take(core.now);
+      item !== undefined;
+      item = core.agenda.take(core.now)
+    )
+      deliver(core, item);
     const work: MemberWork[] = [];
     for (const slot of core.slots) {
       const ops = this.#workOf(slot);
@@ -321,7 +358,11 @@ export class Simulator {
 
   #applyCommands(): void {
     const core = this.#core;
-    for (let next = this.#commands[this.#applied]; next !== undefined && next.at <= core.now; next = this.#commands[this.#applied]) {
+    for (
+      let next = this.#commands[this.#applied];
+      next !== undefined && next.at <= core.now;
+      next = this.#commands[this.#applied]
+    ) {
       this.#applied++;
       const { command } = next;
       const bytes = encodePlain(command as unknown as Serializable); // SimCommand is plain data without an index signature
@@ -331,14 +372,18 @@ export class Simulator {
       if (refusal === undefined) applyCommand(core, command, event);
       else core.listener.refused?.(nowOf(core), refusal);
     }
-    if (this.#applied > 0 && (!this.#recorded || this.#appliedBytes > (this.#endless?.recordedBytesMax ?? Infinity)))
+    if (
+      this.#applied > 0 &&
+      (!this.#recorded || this.#appliedBytes > (this.#endless?.recordedBytesMax ?? Infinity))
+    )
       this.#discardApplied();
   }
 
   #discardApplied(): void {
     for (const { command } of this.#commands.splice(0, this.#applied)) {
       const program = command.type === 'start' ? command.argv[0] : undefined;
-      if (program !== undefined) this.#discardedStarts.set(program, this.discardedStarts(program) + 1);
+      if (program !== undefined)
+        this.#discardedStarts.set(program, this.discardedStarts(program) + 1);
     }
     this.#applied = 0;
     this.#recorded = false;
@@ -353,7 +398,10 @@ export class Simulator {
     }
     const { ops, inbox } = slot;
     if (inbox.length > 0) {
-      ops.push({ type: 'step', input: { now: memberTime(slot, core.now), wallOffset: slot.clock.offset, items: inbox } });
+      ops.push({
+        type: 'step',
+        input: { now: memberTime(slot, core.now), wallOffset: slot.clock.offset, items: inbox },
+      });
       slot.inbox = [];
     }
     if (ops.length === 0) return undefined;
@@ -364,7 +412,10 @@ export class Simulator {
   /** Takes the results of {@link Simulator.collect}'s work, one for each member in it, in any order. */
   complete(results: readonly MemberResult[]): void {
     const work = this.#awaiting;
-    assert(work !== undefined && results.length === work.length, () => `${results.length} results for ${work?.length ?? 'no'} members`);
+    assert(
+      work !== undefined && results.length === work.length,
+      () => `${results.length} results for ${work?.length ?? 'no'} members`,
+    );
     this.#awaiting = undefined;
     const core = this.#core;
     const sorted = inOrderOf(work, results);
@@ -389,9 +440,11 @@ export class Simulator {
     if (cluster !== undefined) slot.cluster = cluster;
     if (status.id === NO_NODE) return; // it could not start: nobody knows what it is
     noteBegun(slot);
-    if (output.database !== undefined && output.halt?.type !== 'start') noteDatabase(slot, output.database);
+    if (output.database !== undefined && output.halt?.type !== 'start')
+      noteDatabase(slot, output.database);
     const before = slot.status?.id;
-    if (before !== undefined && before !== status.id && slotById.get(before) === slot) slotById.delete(before); // it began anew as another
+    if (before !== undefined && before !== status.id && slotById.get(before) === slot)
+      slotById.delete(before); // it began anew as another
     slot.status = status;
     if (slotById.get(status.id) !== slot) slotById.set(status.id, slot);
   }
@@ -404,7 +457,10 @@ export class Simulator {
       for (const message of output.messages) sendPeerMessage(core, slot, message);
       for (const reply of output.replies) sendReply(core, slot, reply);
       for (const save of output.saves) scheduleSave(core, slot, save);
-      slot.wakeAt = output.wakeAt === undefined ? undefined : Math.max(toGrid(worldTime(slot, output.wakeAt)), toGrid(core.now + 1));
+      slot.wakeAt =
+        output.wakeAt === undefined
+          ? undefined
+          : Math.max(toGrid(worldTime(slot, output.wakeAt)), toGrid(core.now + 1));
       if (output.halt !== undefined) haltMember(core, slot, output.halt);
     }
   }

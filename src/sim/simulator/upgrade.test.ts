@@ -3,7 +3,11 @@ import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const PORTS = [2379, 2479, 2579];
 const versions = (lab: ShellFixture): readonly string[] =>
-  PORTS.map((port) => lab.line(`curl -s http://127.0.0.1:${port}/version`).stdout.replace(/[{}]|"(?:etcdserver|etcdcluster)":|"/g, ''));
+  PORTS.map((port) =>
+    lab
+      .line(`curl -s http://127.0.0.1:${port}/version`)
+      .stdout.replace(/[{}]|"(?:etcdserver|etcdcluster)":|"/g, ''),
+  );
 
 const OLD = '3.5.16,3.5.0';
 const WAITING = '3.6.14,3.5.0,storage:3.5.0';
@@ -26,19 +30,25 @@ it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its dat
   restart('etcd-1', 'v3.6');
   lab.pass(5000);
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
-  expect(lab.line('etcdctl put b 2; etcdctl version | head -1').stdout).toBe('OK\netcdctl version: 3.6.14\n');
+  expect(lab.line('etcdctl put b 2; etcdctl version | head -1').stdout).toBe(
+    'OK\netcdctl version: 3.6.14\n',
+  );
 
   // Without a downgrade the old program finds a cluster that is too new for it.
   restart('etcd-3', '3.5');
   expect(lab.line('play status').stdout).toMatch(/etcd-3 +crashed/);
-  expect(lab.sim.core.slots[2]?.crash).toBe('invalid downgrade; server version is lower than determined cluster version');
+  expect(lab.sim.core.slots[2]?.crash).toBe(
+    'invalid downgrade; server version is lower than determined cluster version',
+  );
   restart('etcd-3', '3.6');
 
   lab.line('etcdctl downgrade enable 3.5');
   lab.pass(5000);
   expect(versions(lab)).toEqual([WAITING, WAITING, WAITING]);
   const status = lab.line('etcdctl endpoint status --cluster').stdout.trimEnd().split('\n');
-  expect(status.map((line) => line.split(', ').slice(-2))).toEqual([1, 2, 3].map(() => ['3.5.0', 'true']));
+  expect(status.map((line) => line.split(', ').slice(-2))).toEqual(
+    [1, 2, 3].map(() => ['3.5.0', 'true']),
+  );
   restart('etcd-1', '3.5');
   restart('etcd-2', '3.5');
   expect(versions(lab)).toEqual([OLD, OLD, WAITING]);
@@ -61,7 +71,9 @@ it('a downgrade that is taken back lets the version rise again', () => {
   lab.pass(5000);
   expect(versions(lab)).toEqual([WAITING, WAITING, WAITING]);
   expect(lab.line('curl -s localhost:2380/downgrade/enabled').stdout).toBe('true');
-  expect(lab.line('etcdctl downgrade cancel').stdout).toBe('Downgrade cancel success, cluster version 3.5\n');
+  expect(lab.line('etcdctl downgrade cancel').stdout).toBe(
+    'Downgrade cancel success, cluster version 3.5\n',
+  );
   lab.pass(5000);
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
 });
@@ -80,18 +92,26 @@ it('a leader that cannot ask every member begins with the lowest version', () =>
 
 it('keys of the v2 API keep a member from going to 3.6', () => {
   const lab = new ShellFixture({ nodes: 1, enableV2: true, snapshotCount: 5 });
-  lab.line('for i in 1 2 3 4 5 6 7; do curl -s -X PUT http://127.0.0.1:2379/v2/keys/k -d value=$i; done');
+  lab.line(
+    'for i in 1 2 3 4 5 6 7; do curl -s -X PUT http://127.0.0.1:2379/v2/keys/k -d value=$i; done',
+  );
   lab.line('play restart default --etcd 3.6');
   lab.pass(2000);
   const [slot] = lab.sim.core.slots;
   expect(slot?.crash).toMatch(/^detected disallowed /);
-  expect(lab.line(`play restart ${slot?.name ?? ''} --etcd 3.5; sleep 2; curl -s http://127.0.0.1:2379/v2/keys/k`).stdout).toContain(
-    '"value":"7"',
-  );
+  expect(
+    lab.line(
+      `play restart ${slot?.name ?? ''} --etcd 3.5; sleep 2; curl -s http://127.0.0.1:2379/v2/keys/k`,
+    ).stdout,
+  ).toContain('"value":"7"');
 });
 
 it.each([
-  ['3.4.23', 'play restart etcd-1 --etcd 3.6', 'play: etcd-1: from 3.4 the way to 3.6 goes by 3.5 (--etcd 3.5 first)\n'],
+  [
+    '3.4.23',
+    'play restart etcd-1 --etcd 3.6',
+    'play: etcd-1: from 3.4 the way to 3.6 goes by 3.5 (--etcd 3.5 first)\n',
+  ],
   ['3.5', 'play restart etcd-1 --etcd 3.5', 'play: etcd-1 runs etcd 3.5.16 already\n'],
   ['3.5', 'play restart etcd-1 --etcd 4', 'play: --etcd: 3.4.23, 3.5 or 3.6, not "4"\n'],
 ] as const)('%s: %s is refused', (profile, line, said) => {

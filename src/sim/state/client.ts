@@ -65,7 +65,12 @@ export interface Parent {
  */
 export interface Child {
   readonly name: string;
-  waiting: { readonly spawn: Extract<ProgramEffect, { readonly type: 'spawn' }>; readonly events: readonly ProgramEvent[] } | undefined;
+  waiting:
+    | {
+        readonly spawn: Extract<ProgramEffect, { readonly type: 'spawn' }>;
+        readonly events: readonly ProgramEvent[];
+      }
+    | undefined;
 }
 
 export interface Process {
@@ -121,7 +126,11 @@ export interface ClientActor {
    */
   backlog: SimEvent[];
   /** Events between processes of this instant, in order; empty between instants. */
-  readonly between: { readonly process: string; readonly event: ProgramEvent; readonly cause: EventId }[];
+  readonly between: {
+    readonly process: string;
+    readonly event: ProgramEvent;
+    readonly cause: EventId;
+  }[];
   readonly events: TraceWriter;
 }
 
@@ -162,13 +171,18 @@ export interface ProcessState extends Omit<Process, 'timers' | 'calls' | 'childr
   readonly calls: readonly (readonly [number, number])[];
 }
 
-export interface ClientState extends Omit<ClientActor, 'calls' | 'processes' | 'events' | 'between'> {
+export interface ClientState extends Omit<
+  ClientActor,
+  'calls' | 'processes' | 'events' | 'between'
+> {
   readonly calls: readonly Call[];
   readonly processes: readonly ProcessState[];
   readonly nextEvent: number;
 }
 
-const copies = (children: Iterable<readonly [number, Child]>): readonly (readonly [number, Child])[] =>
+const copies = (
+  children: Iterable<readonly [number, Child]>,
+): readonly (readonly [number, Child])[] =>
   [...children].map(([number, child]) => [number, { ...child }]);
 
 export function saveClient(client: ClientActor): ClientState {
@@ -177,7 +191,12 @@ export function saveClient(client: ClientActor): ClientState {
     ...rest,
     backlog: [...client.backlog],
     calls: [...calls.values()].map((c) => ({ ...c })),
-    processes: [...processes.values()].map((p) => ({ ...p, timers: [...p.timers], calls: [...p.calls], children: copies(p.children) })),
+    processes: [...processes.values()].map((p) => ({
+      ...p,
+      timers: [...p.timers],
+      calls: [...p.calls],
+      children: copies(p.children),
+    })),
     nextEvent: events.next,
   };
 }
@@ -191,7 +210,12 @@ export function restoreClient(state: ClientState): ClientActor {
     processes: new Map(
       processes.map((p) => [
         p.name,
-        processFrom({ ...p, timers: new Map(p.timers), calls: new Map(p.calls), children: new Map(copies(p.children)) }),
+        processFrom({
+          ...p,
+          timers: new Map(p.timers),
+          calls: new Map(p.calls),
+          children: new Map(copies(p.children)),
+        }),
       ]),
     ),
     between: [],

@@ -10,7 +10,9 @@ const LOCAL = new Set(['', 'localhost', '127.0.0.1', '[::1]', '0.0.0.0']);
 
 /** `host:port` in one form, without a host this machine's; undefined if it is neither an address nor an http(s) URL. */
 function normalise(endpoint: string): string | undefined {
-  const match = /^(?:(?:https?|unix|unixs):\/\/)?(\[[0-9a-fA-F:]+\]|[^/:@\s]*):(\d{1,5})\/*$/.exec(endpoint.trim());
+  const match = /^(?:(?:https?|unix|unixs):\/\/)?(\[[0-9a-fA-F:]+\]|[^/:@\s]*):(\d{1,5})\/*$/.exec(
+    endpoint.trim(),
+  );
   if (match === null) return undefined;
   const host = (match[1] ?? '').toLowerCase().replace(/\.$/, '');
   return `${LOCAL.has(host) ? '127.0.0.1' : host}:${match[2] ?? ''}`;
@@ -23,8 +25,17 @@ function normalise(endpoint: string): string | undefined {
 export function listensAt(config: MemberConfig, endpoint: string): boolean {
   const wanted = normalise(endpoint);
   const isSecure = endpoint.startsWith('https://');
-  const urls = [...config.clientUrls, ...config.peerUrls, ...config.listenClientUrls, ...config.listenPeerUrls, ...metricsUrlsOf(config)];
-  return wanted !== undefined && urls.some((url) => normalise(url) === wanted && (!isSecure || url.startsWith('https://')));
+  const urls = [
+    ...config.clientUrls,
+    ...config.peerUrls,
+    ...config.listenClientUrls,
+    ...config.listenPeerUrls,
+    ...metricsUrlsOf(config),
+  ];
+  return (
+    wanted !== undefined &&
+    urls.some((url) => normalise(url) === wanted && (!isSecure || url.startsWith('https://')))
+  );
 }
 
 /** Host of an endpoint or URL, without brackets. */
@@ -42,7 +53,10 @@ export function urlAt(
     clientUrls,
     peerUrls,
     settings = {},
-  }: Pick<MemberConfig, 'listenClientUrls' | 'listenPeerUrls' | 'clientUrls' | 'peerUrls' | 'settings'>,
+  }: Pick<
+    MemberConfig,
+    'listenClientUrls' | 'listenPeerUrls' | 'clientUrls' | 'peerUrls' | 'settings'
+  >,
   endpoint: string,
 ): { readonly url: string; readonly kind: 'client' | 'peer' | 'metrics' } | undefined {
   const wanted = normalise(endpoint);
@@ -69,6 +83,8 @@ interface Listener {
  */
 export function memberAt(listeners: readonly Listener[], endpoint: string): number {
   let best: Listener | undefined;
-  for (const one of listeners) if (listensAt(one.config, endpoint) && (best === undefined || one.startedAs > best.startedAs)) best = one;
+  for (const one of listeners)
+    if (listensAt(one.config, endpoint) && (best === undefined || one.startedAs > best.startedAs))
+      best = one;
   return best?.actor ?? 0;
 }

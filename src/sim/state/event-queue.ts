@@ -39,13 +39,29 @@ export interface InFlightMessage {
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 /** An item of a call as it is on its way; the cause is set at its delivery. */
 export type CallItem = Without<
-  Extract<InboxItem, { readonly type: 'call' | 'call-message' | 'call-read' | 'call-half-close' | 'call-cancel' | 'http' }>,
+  Extract<
+    InboxItem,
+    {
+      readonly type:
+        | 'call'
+        | 'call-message'
+        | 'call-read'
+        | 'call-half-close'
+        | 'call-cancel'
+        | 'http';
+    }
+  >,
   'cause'
 >;
 
 export type SimEvent =
   /** `decision`: what a person has its receiver do with it. */
-  | { readonly type: 'peer'; readonly flight: InFlightMessage; readonly message: Uint8Array; readonly decision?: ManualAction }
+  | {
+      readonly type: 'peer';
+      readonly flight: InFlightMessage;
+      readonly message: Uint8Array;
+      readonly decision?: ManualAction;
+    }
   | { readonly type: 'call'; readonly flight: InFlightMessage; readonly item: CallItem }
   | { readonly type: 'reply'; readonly flight: InFlightMessage; readonly reply: Reply }
   /** Only to be seen: a segment of a call that the network swallows; what it carried waits for the link. */
@@ -60,10 +76,32 @@ export type SimEvent =
       readonly why?: ConnectionFailure;
     }
   /** A client sends a request again. */
-  | { readonly type: 'call-retry'; readonly client: number; readonly call: number; readonly cause: EventId }
-  | { readonly type: 'unreachable'; readonly member: number; readonly peer: NodeId; readonly cause: EventId }
-  | { readonly type: 'snapshot-sent'; readonly member: number; readonly peer: NodeId; readonly ok: boolean; readonly cause: EventId }
-  | { readonly type: 'saved'; readonly member: number; readonly incarnation: number; readonly op: number; readonly cause: EventId }
+  | {
+      readonly type: 'call-retry';
+      readonly client: number;
+      readonly call: number;
+      readonly cause: EventId;
+    }
+  | {
+      readonly type: 'unreachable';
+      readonly member: number;
+      readonly peer: NodeId;
+      readonly cause: EventId;
+    }
+  | {
+      readonly type: 'snapshot-sent';
+      readonly member: number;
+      readonly peer: NodeId;
+      readonly ok: boolean;
+      readonly cause: EventId;
+    }
+  | {
+      readonly type: 'saved';
+      readonly member: number;
+      readonly incarnation: number;
+      readonly op: number;
+      readonly cause: EventId;
+    }
   | {
       readonly type: 'spawn';
       readonly client: number;
@@ -92,7 +130,9 @@ const ENTRIES_MAX = 1_000_000;
 
 /** The queue of {@link ScheduledEvent}s. Mutable; owned by the world. */
 export class EventQueue {
-  readonly #heap = new Heap<ScheduledEvent>((a, b) => a.at < b.at || (a.at === b.at && a.seq < b.seq));
+  readonly #heap = new Heap<ScheduledEvent>(
+    (a, b) => a.at < b.at || (a.at === b.at && a.seq < b.seq),
+  );
   #next = 1;
 
   get size(): number {

@@ -3,10 +3,15 @@ import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { DISK_BYTES_MAX, Files, FILES_MAX } from '#sim/state/files.ts';
 
-const write = (files: Files, path: string, text: string, append = false) => files.do({ type: 'write', path, data: utf8(text), append });
+const write = (files: Files, path: string, text: string, append = false) =>
+  files.do({ type: 'write', path, data: utf8(text), append });
 const textOf = (files: Files, path: string): string => {
   const answer = files.do({ type: 'read', path });
-  return answer.type === 'data' ? fromUtf8(answer.data) : answer.type === 'error' ? answer.code : answer.type;
+  return answer.type === 'data'
+    ? fromUtf8(answer.data)
+    : answer.type === 'error'
+      ? answer.code
+      : answer.type;
 };
 
 describe('the machine-wide files', () => {
@@ -36,7 +41,14 @@ describe('the machine-wide files', () => {
 
   it('the disk is full at its limit of bytes and of names, and what was there stays', () => {
     const files = new Files();
-    expect(files.do({ type: 'write', path: '/tmp/big', data: new Uint8Array(DISK_BYTES_MAX), append: false }).type).toBe('done');
+    expect(
+      files.do({
+        type: 'write',
+        path: '/tmp/big',
+        data: new Uint8Array(DISK_BYTES_MAX),
+        append: false,
+      }).type,
+    ).toBe('done');
     expect(write(files, '/tmp/more', 'x')).toMatchObject({ code: 'ENOSPC' });
     expect(write(files, '/tmp/big', 'x', true)).toMatchObject({ code: 'ENOSPC' });
     expect(write(files, '/tmp/big', 'x').type).toBe('done');
@@ -47,7 +59,9 @@ describe('the machine-wide files', () => {
 
   it('folders: made with their parents, listed by name, removed only when empty or with all that is in them', () => {
     const files = new Files();
-    expect(files.do({ type: 'mkdir', path: '/tmp/a/b', parents: false })).toMatchObject({ code: 'ENOENT' });
+    expect(files.do({ type: 'mkdir', path: '/tmp/a/b', parents: false })).toMatchObject({
+      code: 'ENOENT',
+    });
     expect(files.do({ type: 'mkdir', path: '/tmp/a/b', parents: true }).type).toBe('done');
     write(files, '/tmp/a/z', '12');
     expect(files.do({ type: 'list', path: '/tmp/a' })).toEqual({
@@ -58,10 +72,14 @@ describe('the machine-wide files', () => {
         { name: 'z', folder: false, bytes: 2 },
       ],
     });
-    expect(files.do({ type: 'remove', path: '/tmp/a', recursive: false })).toMatchObject({ code: 'ENOTEMPTY' });
+    expect(files.do({ type: 'remove', path: '/tmp/a', recursive: false })).toMatchObject({
+      code: 'ENOTEMPTY',
+    });
     expect(files.do({ type: 'remove', path: '/tmp/a', recursive: true }).type).toBe('done');
     expect(files.do({ type: 'list', path: '/tmp/a/b' })).toMatchObject({ code: 'ENOENT' });
-    expect(files.do({ type: 'remove', path: '/tmp', recursive: true })).toMatchObject({ code: 'EROFS' });
+    expect(files.do({ type: 'remove', path: '/tmp', recursive: true })).toMatchObject({
+      code: 'EROFS',
+    });
   });
 
   it('what is restored is what was saved', () => {
@@ -72,7 +90,9 @@ describe('the machine-wide files', () => {
     copy.restore(files.save());
     write(files, '/tmp/a/z', 'changed later');
     expect(textOf(copy, '/tmp/a/z')).toBe('12');
-    expect(copy.do({ type: 'list', path: '/tmp' })).toEqual(files.do({ type: 'list', path: '/tmp' }));
+    expect(copy.do({ type: 'list', path: '/tmp' })).toEqual(
+      files.do({ type: 'list', path: '/tmp' }),
+    );
   });
 
   it.each([

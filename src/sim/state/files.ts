@@ -4,7 +4,14 @@
  * run gives the same files again.
  */
 
-import { fileFailure, HOME, type FileAnswer, type FileFailure, type FolderEntry, type PlainFileRequest } from '#terminal/file-request.ts';
+import {
+  fileFailure,
+  HOME,
+  type FileAnswer,
+  type FileFailure,
+  type FolderEntry,
+  type PlainFileRequest,
+} from '#terminal/file-request.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 /** All files together. */
@@ -17,7 +24,20 @@ const PATH_LENGTH_MAX = 1024;
 export type FilesState = readonly (readonly [string, Bytes | null, number?])[];
 
 /** Folders that are there from the start: runbooks save snapshots below /opt and /var/lib without making them. */
-const FIRST_FOLDERS = ['/', '/home', HOME, '/tmp', '/opt', '/var', '/var/lib', '/var/lock', '/var/log', '/var/run', '/var/tmp', '/etc'];
+const FIRST_FOLDERS = [
+  '/',
+  '/home',
+  HOME,
+  '/tmp',
+  '/opt',
+  '/var',
+  '/var/lib',
+  '/var/lock',
+  '/var/log',
+  '/var/run',
+  '/var/tmp',
+  '/etc',
+];
 
 interface File {
   buffer: Uint8Array;
@@ -26,14 +46,18 @@ interface File {
   changedAt: number;
 }
 
-const byName = (a: FolderEntry, b: FolderEntry): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
+const byName = (a: FolderEntry, b: FolderEntry): number =>
+  a.name < b.name ? -1 : a.name > b.name ? 1 : 0;
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
-const isWithin = (path: string, folder: string): boolean => path.startsWith(folder === '/' ? '/' : `${folder}/`);
+const isWithin = (path: string, folder: string): boolean =>
+  path.startsWith(folder === '/' ? '/' : `${folder}/`);
 
 /** Mutable; owned by the world. Paths are absolute and resolved (`resolvePath`). */
 export class Files {
   /** Folders have no content. */
-  readonly #nodes = new Map<string, File | undefined>(FIRST_FOLDERS.map((path) => [path, undefined]));
+  readonly #nodes = new Map<string, File | undefined>(
+    FIRST_FOLDERS.map((path) => [path, undefined]),
+  );
   #bytes = 0;
   /** Counts changes, for who remembers what was made of a file. */
   changes = 0;
@@ -92,7 +116,9 @@ export class Files {
   #read(path: string): FileAnswer {
     const file = this.#nodes.get(path);
     if (file !== undefined) return { type: 'data', data: file.buffer.slice(0, file.length) };
-    return this.#has(path) === 'folder' ? fileFailure('EISDIR') : (this.#refusal(path) ?? fileFailure('ENOENT'));
+    return this.#has(path) === 'folder'
+      ? fileFailure('EISDIR')
+      : (this.#refusal(path) ?? fileFailure('ENOENT'));
   }
 
   #refuseWrite(path: string, bytes: number, append: boolean): FileFailure | undefined {
@@ -113,7 +139,9 @@ export class Files {
     const kept = append ? before : 0;
     const file = old ?? { buffer: EMPTY_BYTES, length: 0, changedAt: now };
     if (kept + data.length > file.buffer.length) {
-      const buffer = new Uint8Array(append ? Math.max(kept + data.length, 2 * file.buffer.length) : data.length);
+      const buffer = new Uint8Array(
+        append ? Math.max(kept + data.length, 2 * file.buffer.length) : data.length,
+      );
       buffer.set(file.buffer.subarray(0, kept));
       file.buffer = buffer;
     }
@@ -126,7 +154,9 @@ export class Files {
   }
 
   #inside(path: string): readonly string[] {
-    return this.#has(path) === 'folder' ? [...this.#nodes.keys()].filter((other) => isWithin(other, path)) : [];
+    return this.#has(path) === 'folder'
+      ? [...this.#nodes.keys()].filter((other) => isWithin(other, path))
+      : [];
   }
 
   #refuseRemove(path: string, recursive: boolean): FileFailure | undefined {
@@ -206,7 +236,9 @@ export class Files {
       };
     };
     if (what === 'file') return { type: 'names', folder: false, entries: [entry(path)] };
-    const inside = [...this.#nodes.keys()].filter((other) => other !== '/' && parentOf(other) === path);
+    const inside = [...this.#nodes.keys()].filter(
+      (other) => other !== '/' && parentOf(other) === path,
+    );
     return { type: 'names', folder: true, entries: inside.map(entry).toSorted(byName) };
   }
 
@@ -222,7 +254,10 @@ export class Files {
     this.#bytes = 0;
     this.changes++;
     for (const [path, data, changedAt = 0] of state) {
-      this.#nodes.set(path, data === null ? undefined : { buffer: data.slice(), length: data.length, changedAt });
+      this.#nodes.set(
+        path,
+        data === null ? undefined : { buffer: data.slice(), length: data.length, changedAt },
+      );
       this.#bytes += data?.length ?? 0;
     }
   }

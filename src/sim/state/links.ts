@@ -63,7 +63,9 @@ const linkFrom = (from: Link): Link => ({
 /** Segments that a cut link between a client and a member keeps; requests that come then are dropped. */
 export const HELD_MAX = 4096;
 
-type LinkState = Omit<Link, 'random'> & { readonly random: readonly [number, number, number, number] };
+type LinkState = Omit<Link, 'random'> & {
+  readonly random: readonly [number, number, number, number];
+};
 
 export interface LinksState {
   readonly links: readonly LinkState[];
@@ -114,7 +116,8 @@ export class Links {
   /** All links draw from the streams of another seed. */
   reseed(seed: number): void {
     this.#seed = seed;
-    for (const { from, to, random } of this.#links.values()) random.load(this.#streamOf(from, to).save());
+    for (const { from, to, random } of this.#links.values())
+      random.load(this.#streamOf(from, to).save());
   }
 
   /** Links that were used so far, in the order of their first use. */
@@ -179,13 +182,19 @@ export class Links {
   }
 
   save(): LinksState {
-    return { links: this.all().map((link) => ({ ...link, random: link.random.save() })), sides: this.#sides };
+    return {
+      links: this.all().map((link) => ({ ...link, random: link.random.save() })),
+      sides: this.#sides,
+    };
   }
 
   restore(state: LinksState): void {
     this.#links.clear();
     for (const saved of state.links)
-      this.#links.set(saved.from * STRIDE + saved.to, linkFrom({ ...saved, held: [...saved.held], random: restorePrng(saved.random) }));
+      this.#links.set(
+        saved.from * STRIDE + saved.to,
+        linkFrom({ ...saved, held: [...saved.held], random: restorePrng(saved.random) }),
+      );
     this.#sides = state.sides;
   }
 }
@@ -209,7 +218,12 @@ export const sameLatency = (a: LatencyRange, b: LatencyRange): boolean =>
 
 /** Whether a link is as it was made. */
 export const isPlain = ({ cut, latency, loss, duplicate, reorder, bandwidth }: Link): boolean =>
-  !cut && latency === undefined && loss === 0 && duplicate === 0 && reorder === 0 && bandwidth === 0;
+  !cut &&
+  latency === undefined &&
+  loss === 0 &&
+  duplicate === 0 &&
+  reorder === 0 &&
+  bandwidth === 0;
 
 /**
  * Draws a whole number of µs from a range, both ends included. Whole numbers only, so that every platform draws the

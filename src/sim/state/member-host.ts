@@ -4,7 +4,13 @@
  * know whether they came at once or later. One contract suite (hosts/contract.ts) holds for both.
  */
 
-import type { InspectQuery, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
+import type {
+  InspectQuery,
+  MemberConfig,
+  StartInfo,
+  StepInput,
+  StepOutput,
+} from '#etcd/server/contract/step.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
@@ -23,7 +29,11 @@ export type DiskOnExit =
 export type MemberOp =
   | { readonly type: 'kill'; readonly disk: DiskOnExit }
   /** A data directory becomes just these files, durably; the member must not run. */
-  | { readonly type: 'files'; readonly folder: string; readonly files: readonly { readonly name: string; readonly bytes: Bytes }[] }
+  | {
+      readonly type: 'files';
+      readonly folder: string;
+      readonly files: readonly { readonly name: string; readonly bytes: Bytes }[];
+    }
   /** Its disk fails or heals, or is damaged; the member may run. */
   | { readonly type: 'disk'; readonly damage: DiskDamage }
   | { readonly type: 'start'; readonly config: MemberConfig; readonly info: StartInfo }
@@ -70,7 +80,11 @@ export interface SyncNodeHost {
   /** Ends the member, if it runs, between two steps. */
   kill(actor: number, disk: DiskOnExit): void;
   /** Makes a data directory hold just these files. The member must not run. */
-  putFiles(actor: number, folder: string, files: readonly { readonly name: string; readonly bytes: Bytes }[]): void;
+  putFiles(
+    actor: number,
+    folder: string,
+    files: readonly { readonly name: string; readonly bytes: Bytes }[],
+  ): void;
   /** Changes what is wrong with the member's disk. */
   damage(actor: number, damage: DiskDamage): void;
   /**

@@ -8,13 +8,18 @@ import type { ClientActor } from '#sim/state/client.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { findClient, type SimState } from '#sim/state/sim-state.ts';
 
-export type Target = { readonly type: 'member'; readonly slot: SimMember } | { readonly type: 'client'; readonly client: ClientActor };
+export type Target =
+  | { readonly type: 'member'; readonly slot: SimMember }
+  | { readonly type: 'client'; readonly client: ClientActor };
 
 /**
  * `explicit`: named one by one, so that one to which the command cannot be done is an error rather than passed over.
  */
 export type TargetsResult =
-  | { readonly type: 'ok'; readonly targets: readonly { readonly target: Target; readonly explicit: boolean }[] }
+  | {
+      readonly type: 'ok';
+      readonly targets: readonly { readonly target: Target; readonly explicit: boolean }[];
+    }
   | { readonly type: 'error'; readonly message: string };
 
 /** The running member that leads in the highest term. */
@@ -29,7 +34,9 @@ export function leaderSimMember(core: SimState): SimMember | undefined {
 
 /** Names that exist, for messages. */
 export function knownNames(core: SimState): string {
-  return [...core.slots.map((s) => s.name), ...[...core.clients.values()].map((c) => c.name)].join(', ');
+  return [...core.slots.map((s) => s.name), ...[...core.clients.values()].map((c) => c.name)].join(
+    ', ',
+  );
 }
 
 /** Resolves references in order, each target once. */
@@ -70,6 +77,10 @@ function resolveRef(core: SimState, ref: NodeRef): TargetsResult {
   const numbered = /^\d{1,4}$/.test(ref) ? core.slots[Number(ref) - 1] : undefined;
   if (numbered !== undefined) return members([numbered], true);
   const client = findClient(core, ref);
-  if (client !== undefined) return { type: 'ok', targets: [{ target: { type: 'client', client }, explicit: true }] };
-  return { type: 'error', message: `no member ${JSON.stringify(ref)}: there are ${knownNames(core)}` };
+  if (client !== undefined)
+    return { type: 'ok', targets: [{ target: { type: 'client', client }, explicit: true }] };
+  return {
+    type: 'error',
+    message: `no member ${JSON.stringify(ref)}: there are ${knownNames(core)}`,
+  };
 }

@@ -11,7 +11,10 @@ interface Members {
 
 /** Oldest first. */
 export const releasesOf = ({ options, slots }: Members): readonly EtcdVersion[] =>
-  slots.length === 0 ? [options.profile] : PROFILES.filter((profile) => slots.some(({ config }) => config.profile === profile));
+  slots.length === 0
+    ? [options.profile]
+    : PROFILES.filter((profile) => slots.some(({ config }) => config.profile === profile));
 
 /** What the programs of the machine and new members are of. */
-export const newestRelease = (members: Members): EtcdVersion => releasesOf(members).at(-1) ?? members.options.profile;
+export const newestRelease = (members: Members): EtcdVersion =>
+  releasesOf(members).at(-1) ?? members.options.profile;

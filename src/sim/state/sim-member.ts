@@ -4,7 +4,15 @@
  */
 
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
-import type { DatabaseFacts, Halt, InboxItem, MemberConfig, MemberStatus, RemoteCluster, StartInfo } from '#etcd/server/contract/step.ts';
+import type {
+  DatabaseFacts,
+  Halt,
+  InboxItem,
+  MemberConfig,
+  MemberStatus,
+  RemoteCluster,
+  StartInfo,
+} from '#etcd/server/contract/step.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
@@ -45,7 +53,12 @@ export interface SimMemberDisk {
   readonly isCorrupt: boolean;
 }
 
-export const SOUND_DISK: SimMemberDisk = { full: false, failFsync: false, tear: undefined, isCorrupt: false };
+export const SOUND_DISK: SimMemberDisk = {
+  full: false,
+  failFsync: false,
+  tear: undefined,
+  isCorrupt: false,
+};
 
 /**
  * What a frozen member keeps for its thaw; beyond it messages are dropped and senders told, as by a full stream buffer
@@ -147,7 +160,12 @@ const slotFrom = (from: SimMember): SimMember => ({
   inbox: from.inbox,
 });
 
-export function createSimMember(actor: number, config: MemberConfig, seed: number, options: RunOptions): SimMember {
+export function createSimMember(
+  actor: number,
+  config: MemberConfig,
+  seed: number,
+  options: RunOptions,
+): SimMember {
   return slotFrom({
     actor,
     name: config.name,
@@ -169,7 +187,11 @@ export function createSimMember(actor: number, config: MemberConfig, seed: numbe
     probedAt: undefined,
     wakeAt: undefined,
     clock: { since: 0, base: 0, rate: 1, offset: 0 },
-    latency: { wal: options.walLatency, backend: options.backendLatency, snapshot: options.snapshotLatency },
+    latency: {
+      wal: options.walLatency,
+      backend: options.backendLatency,
+      snapshot: options.snapshotLatency,
+    },
     busyUntil: { wal: 0, backend: 0, snapshot: 0 },
     random: createPrng(seed, `disk/${config.name}`),
     backlog: [],
@@ -199,16 +221,25 @@ export const isBegun = (slot: SimMember): boolean => slot.begun.includes(directo
 
 /** Started again, it reads its disk and goes on: that is there and sound, and it was not removed. */
 export const canComeBack = (slot: SimMember): boolean =>
-  isBegun(slot) && !slot.disk.isCorrupt && !slot.disk.full && !slot.disk.failFsync && slot.ended !== 'removed';
+  isBegun(slot) &&
+  !slot.disk.isCorrupt &&
+  !slot.disk.full &&
+  !slot.disk.failFsync &&
+  slot.ended !== 'removed';
 
 /** Its process has begun or taken up its data directory. */
 export function noteBegun(slot: SimMember): void {
   if (!isBegun(slot)) slot.begun.push(directoryOf(slot));
 }
 
-export const databaseIn = (slot: SimMember, directory = directoryOf(slot)): StoredDatabase => slot.databases?.[directory] ?? {};
+export const databaseIn = (slot: SimMember, directory = directoryOf(slot)): StoredDatabase =>
+  slot.databases?.[directory] ?? {};
 
-export function setDatabase(slot: SimMember, stored: StoredDatabase, directory = directoryOf(slot)): void {
+export function setDatabase(
+  slot: SimMember,
+  stored: StoredDatabase,
+  directory = directoryOf(slot),
+): void {
   slot.databases = { ...slot.databases, [directory]: stored };
 }
 
@@ -216,7 +247,10 @@ export function setDatabase(slot: SimMember, stored: StoredDatabase, directory =
 export function noteDatabase(slot: SimMember, database: DatabaseFacts): void {
   const { database: before, versionAt = 0 } = databaseIn(slot);
   if (database.applied >= (before?.applied ?? 0))
-    setDatabase(slot, { database, versionAt: database.version === before?.version ? versionAt : database.applied });
+    setDatabase(slot, {
+      database,
+      versionAt: database.version === before?.version ? versionAt : database.applied,
+    });
 }
 
 /** What the member's clock shows at a world time. */
@@ -237,7 +271,9 @@ export function worldTime(slot: { readonly clock: MemberClock }, time: number): 
 
 const plainConfig = (config: MemberConfig): Bytes => encodePlain(config as unknown as Serializable); // plain data; interfaces have no index signature
 
-export type SimMemberState = Omit<SimMember, 'random' | 'ops' | 'inbox'> & { readonly random: readonly [number, number, number, number] };
+export type SimMemberState = Omit<SimMember, 'random' | 'ops' | 'inbox'> & {
+  readonly random: readonly [number, number, number, number];
+};
 
 /** Between instants a slot has no work. */
 export function saveSimMember(slot: SimMember): SimMemberState {
@@ -255,7 +291,8 @@ export function saveSimMember(slot: SimMember): SimMemberState {
 
 /** @param fresh the slot as the run begins with it: the same configuration is the same object, of the same shape */
 export function restoreSimMember(state: SimMemberState, fresh: SimMember | undefined): SimMember {
-  const isSame = fresh !== undefined && equalBytes(plainConfig(fresh.config), plainConfig(state.config));
+  const isSame =
+    fresh !== undefined && equalBytes(plainConfig(fresh.config), plainConfig(state.config));
   return slotFrom({
     ...state,
     config: isSame ? fresh.config : state.config,

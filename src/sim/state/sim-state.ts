@@ -90,7 +90,9 @@ export interface SimState {
 }
 
 export function createCore(seed: number, options: RunOptions, programs: ProgramRegistry): SimState {
-  const slots = memberConfigs(seed, options).map((config, i) => createSimMember(i + 1, config, seed, options));
+  const slots = memberConfigs(seed, options).map((config, i) =>
+    createSimMember(i + 1, config, seed, options),
+  );
   const clients = new Map<number, ClientActor>();
   const core: SimState = {
     seed,
@@ -179,5 +181,6 @@ export function rememberExit(core: SimState, process: string, end: ProcessEnd): 
 export function flushEvents(core: SimState): void {
   const at = nowOf(core);
   if (core.events.hasEvents) core.trace.append(core.events.take(), at);
-  for (const { events } of core.clients.values()) if (events.hasEvents) core.trace.append(events.take(), at);
+  for (const { events } of core.clients.values())
+    if (events.hasEvents) core.trace.append(events.take(), at);
 }

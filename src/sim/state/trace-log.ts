@@ -28,7 +28,8 @@ class ResumableSha256 extends NobleSha256 {
     this.set(a, b, c, d, e, f, g, h);
     const length = r.varint();
     const rest = r.bytes();
-    if (rest.length !== length % this.blockLen) throw new DecodeError(`hash state: ${rest.length} pending bytes after ${length}`);
+    if (rest.length !== length % this.blockLen)
+      throw new DecodeError(`hash state: ${rest.length} pending bytes after ${length}`);
     this.buffer.set(rest);
     this.pos = rest.length;
     this.length = length;

@@ -24,20 +24,26 @@ export function guaranteeAtRisk(
       if (does !== 'grant') return undefined;
       if (own.reason === 'follows-a-leader') return undefined;
       if (ONE_VOTE.has(own.reason)) return 'election-safety';
-      return message.type === 'MsgVote' && isBehind(message, status) ? 'leader-completeness' : undefined;
+      return message.type === 'MsgVote' && isBehind(message, status)
+        ? 'leader-completeness'
+        : undefined;
     case 'votes':
       // Before the election itself nothing is given or taken.
       return does === 'lead' && message.type === 'MsgVoteResp' ? 'election-safety' : undefined;
     case 'append':
       if (does === 'append') return 'log-matching';
-      return does === 'acknowledge' && message.type === 'MsgApp' ? 'leader-completeness' : undefined;
+      return does === 'acknowledge' && message.type === 'MsgApp'
+        ? 'leader-completeness'
+        : undefined;
     case 'old-leader':
       return does === 'append' && message.type === 'MsgApp' ? 'state-machine-safety' : undefined;
     case 'other-leader':
       return does === 'lead' ? 'election-safety' : undefined;
     case 'commit':
     case 'proposal':
-      return does === 'commit' && index > (own.decision.index ?? status.commit) ? 'leader-completeness' : undefined;
+      return does === 'commit' && index > (own.decision.index ?? status.commit)
+        ? 'leader-completeness'
+        : undefined;
     case 'refused':
       return does === 'count' ? 'leader-completeness' : undefined;
     case 'read':
@@ -50,5 +56,9 @@ export function guaranteeAtRisk(
 }
 
 /** Whether a candidate's log is older than the own one (paper §5.4.1). */
-const isBehind = (candidate: { readonly logTerm: number; readonly index: number }, own: PropertyStatus['status']): boolean =>
-  candidate.logTerm < own.lastTerm || (candidate.logTerm === own.lastTerm && candidate.index < own.lastIndex);
+const isBehind = (
+  candidate: { readonly logTerm: number; readonly index: number },
+  own: PropertyStatus['status'],
+): boolean =>
+  candidate.logTerm < own.lastTerm ||
+  (candidate.logTerm === own.lastTerm && candidate.index < own.lastIndex);

@@ -50,11 +50,25 @@ function dueFor(sim: Simulator, actor: number): readonly Due[] {
   if (next === undefined || sim.core.slots[actor - 1]?.life !== 'up') return [];
   // Looked at before each instant, with many messages on their way: sorting is for those that are due.
   const entries = sim.core.agenda.entries().filter(({ at, item }) => {
-    return at <= next && item.type === 'peer' && item.flight.to === actor && item.flight.lost === undefined;
+    return (
+      at <= next &&
+      item.type === 'peer' &&
+      item.flight.to === actor &&
+      item.flight.lost === undefined
+    );
   });
-  const sorted = entries.length < 2 ? entries : [...entries].sort((a, b) => a.at - b.at || a.seq - b.seq);
+  const sorted =
+    entries.length < 2 ? entries : [...entries].sort((a, b) => a.at - b.at || a.seq - b.seq);
   return sorted.flatMap(({ item }) =>
-    item.type === 'peer' ? [{ flight: item.flight, message: read(item.message), isDecided: item.decision !== undefined }] : [],
+    item.type === 'peer'
+      ? [
+          {
+            flight: item.flight,
+            message: read(item.message),
+            isDecided: item.decision !== undefined,
+          },
+        ]
+      : [],
   );
 }
 
@@ -70,15 +84,24 @@ function read(bytes: Uint8Array): Message | undefined {
 
 /** Messages that a member never has to decide about, whatever it is: most of those in a calm cluster. */
 const isRoutine = (message: Message | undefined, term: number): boolean =>
-  message === undefined || ((message.type === 'MsgHeartbeat' || message.type === 'MsgHeartbeatResp') && message.term === term);
+  message === undefined ||
+  ((message.type === 'MsgHeartbeat' || message.type === 'MsgHeartbeatResp') &&
+    message.term === term);
 
 /**
  * Whether {@link nextQuestion} has to be asked before the next instant is played.
  * @param isAnswered whether somebody has said already what becomes of a message, by its event
  */
-export function mayBeAsked(sim: Simulator, actor: number, isAnswered: (event: number) => boolean): boolean {
+export function mayBeAsked(
+  sim: Simulator,
+  actor: number,
+  isAnswered: (event: number) => boolean,
+): boolean {
   const term = sim.core.slots[actor - 1]?.status?.term ?? 0;
-  return dueFor(sim, actor).some(({ flight, message, isDecided }) => !isDecided && !isAnswered(flight.sent) && !isRoutine(message, term));
+  return dueFor(sim, actor).some(
+    ({ flight, message, isDecided }) =>
+      !isDecided && !isAnswered(flight.sent) && !isRoutine(message, term),
+  );
 }
 
 /**
@@ -104,9 +127,11 @@ export function nextQuestion(
   const member = new MemberCopy(checkpoint, how, op.input, sim.core.slots[actor - 1]?.status);
   for (const item of op.input.items) {
     const place = item.type === 'peer' ? due[member.heard] : undefined;
-    const isOpen = place?.message !== undefined && !place.isDecided && !isAnswered(place.flight.sent);
+    const isOpen =
+      place?.message !== undefined && !place.isDecided && !isAnswered(place.flight.sent);
     const found = isOpen ? member.ask(item, place.message) : void member.take(item);
-    if (found !== undefined && place !== undefined) return { event: place.flight.sent, at, ...found };
+    if (found !== undefined && place !== undefined)
+      return { event: place.flight.sent, at, ...found };
     if (member.hasEnded) return undefined;
   }
   return undefined;
@@ -122,7 +147,12 @@ class MemberCopy {
   heard = 0;
   hasEnded = false;
 
-  constructor(checkpoint: MemberCheckpoint, how: RestoreInfo, input: StepInput, status: MemberStatus | undefined) {
+  constructor(
+    checkpoint: MemberCheckpoint,
+    how: RestoreInfo,
+    input: StepInput,
+    status: MemberStatus | undefined,
+  ) {
     this.#actor = checkpoint.actor;
     this.#input = input;
     this.#status = status;
@@ -135,7 +165,9 @@ class MemberCopy {
     this.hasEnded = halt !== undefined;
     this.#status = status;
     if (item.type === 'peer') this.heard++;
-    return decodeTrace(trace).flatMap((event) => (event.type === 'raft' ? [decodeEvent(event.event)] : []));
+    return decodeTrace(trace).flatMap((event) =>
+      event.type === 'raft' ? [decodeEvent(event.event)] : [],
+    );
   }
 
   /** Takes a message, and says what was to be decided about it; undefined for nothing. */
@@ -145,6 +177,8 @@ class MemberCopy {
     const events = this.take(item);
     const kind = standing && questionOf(message, standing);
     const own = kind && ownStep(kind, message, standing, events);
-    return kind && own && { kind, message, standing, choices: choicesFor(kind, message, standing), own };
+    return (
+      kind && own && { kind, message, standing, choices: choicesFor(kind, message, standing), own }
+    );
   }
 }

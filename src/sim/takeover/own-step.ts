@@ -13,13 +13,24 @@ export interface OwnStep {
 type EventOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>;
 
 /** The first event of a type. */
-const eventOf = <K extends RaftEventType>(events: readonly RaftEvent[], type: K): EventOf<K> | undefined =>
-  events.find((event): event is EventOf<K> => event.type === type);
-const has = (events: readonly RaftEvent[], type: RaftEventType): boolean => events.some((event) => event.type === type);
-const own = (does: ManualAction['does'], reason: OwnReason): OwnStep => ({ decision: { does }, reason });
+const eventOf = <K extends RaftEventType>(
+  events: readonly RaftEvent[],
+  type: K,
+): EventOf<K> | undefined => events.find((event): event is EventOf<K> => event.type === type);
+const has = (events: readonly RaftEvent[], type: RaftEventType): boolean =>
+  events.some((event) => event.type === type);
+const own = (does: ManualAction['does'], reason: OwnReason): OwnStep => ({
+  decision: { does },
+  reason,
+});
 
 /** @returns undefined if the message asked for nothing after all */
-export function ownStep(kind: QuestionKind, message: Message, before: PropertyStatus, events: readonly RaftEvent[]): OwnStep | undefined {
+export function ownStep(
+  kind: QuestionKind,
+  message: Message,
+  before: PropertyStatus,
+  events: readonly RaftEvent[],
+): OwnStep | undefined {
   switch (kind) {
     case 'vote':
     case 'pre-vote':
@@ -27,11 +38,16 @@ export function ownStep(kind: QuestionKind, message: Message, before: PropertySt
     case 'votes': {
       const counted = eventOf(events, 'votes-counted');
       if (counted === undefined) return undefined;
-      return { won: own('lead', 'majority'), pending: own('wait', 'no-majority'), lost: own('step-down', 'lost') }[counted.result];
+      return {
+        won: own('lead', 'majority'),
+        pending: own('wait', 'no-majority'),
+        lost: own('step-down', 'lost'),
+      }[counted.result];
     }
     case 'append': {
       const refused = eventOf(events, 'append-rejected');
-      if (refused !== undefined) return own('refuse', refused.index > before.status.lastIndex ? 'gap' : 'no-match');
+      if (refused !== undefined)
+        return own('refuse', refused.index > before.status.lastIndex ? 'gap' : 'no-match');
       if (has(events, 'stale-append-answered')) return own('append', 'has-it-all');
       return own('append', has(events, 'conflict-found') ? 'conflict' : 'fits');
     }
@@ -44,19 +60,26 @@ export function ownStep(kind: QuestionKind, message: Message, before: PropertySt
     case 'refused':
       return has(events, 'progress-decreased') ? own('resend', 'goes-back') : undefined;
     case 'snapshot':
-      return has(events, 'snapshot-restored') ? own('append', 'behind') : own('acknowledge', 'has-it-all');
+      return has(events, 'snapshot-restored')
+        ? own('append', 'behind')
+        : own('acknowledge', 'has-it-all');
     case 'read':
       return own('ask', has(events, 'read-postponed') ? 'first-commit' : 'may-be-deposed');
     case 'proposal':
-      return has(events, 'entries-appended') ? own('append', 'leader-appends') : own('ignore', 'handing-over');
+      return has(events, 'entries-appended')
+        ? own('append', 'leader-appends')
+        : own('ignore', 'handing-over');
     case 'timeout-now':
-      return has(events, 'election-started') ? own('campaign', 'asked-by-leader') : own('ignore', 'cannot-lead');
+      return has(events, 'election-started')
+        ? own('campaign', 'asked-by-leader')
+        : own('ignore', 'cannot-lead');
   }
 }
 
 function ofVote(events: readonly RaftEvent[]): OwnStep | undefined {
   const cast = eventOf(events, 'vote-cast');
-  if (cast !== undefined) return own('grant', cast.message === 'MsgVote' && cast.vote === cast.peer ? 'again' : 'free');
+  if (cast !== undefined)
+    return own('grant', cast.message === 'MsgVote' && cast.vote === cast.peer ? 'again' : 'free');
   const rejected = eventOf(events, 'vote-rejected');
   if (rejected !== undefined) return own('refuse', rejected.reason);
   if (has(events, 'vote-ignored-in-lease')) return own('ignore', 'in-lease');
@@ -65,9 +88,13 @@ function ofVote(events: readonly RaftEvent[]): OwnStep | undefined {
 
 function ofCommit(message: Message, before: PropertyStatus, events: readonly RaftEvent[]): OwnStep {
   const advanced = eventOf(events, 'commit-advanced');
-  if (advanced !== undefined) return { decision: { does: 'commit', index: advanced.index }, reason: 'majority' };
+  if (advanced !== undefined)
+    return { decision: { does: 'commit', index: advanced.index }, reason: 'majority' };
   const { commit } = before.status;
-  return { decision: { does: 'commit', index: commit }, reason: majorityEnd(message, before) > commit ? 'older-term' : 'no-majority' };
+  return {
+    decision: { does: 'commit', index: commit },
+    reason: majorityEnd(message, before) > commit ? 'older-term' : 'no-majority',
+  };
 }
 
 /** Up to where a majority of the voters has the log, once an acknowledgement is counted. */

@@ -8,10 +8,24 @@ import type { Message, MessageType } from '#etcd/raft/message.ts';
 import { choicesFor, questionOf, type PropertyStatus } from '#sim/takeover/question.ts';
 
 /** etcd-1 of three in term 3, with a log up to entry 9 of term 3, committed up to 8. */
-function standing(role: MemberStatus['role'], matches: readonly [number, number] = [8, 8]): PropertyStatus {
+function standing(
+  role: MemberStatus['role'],
+  matches: readonly [number, number] = [8, 8],
+): PropertyStatus {
   const progress = matches.map((match, i) => ({ id: BigInt(i + 2), match }));
-  const status = { id: 1n, role, term: 3, commit: 8, lastIndex: 9, lastTerm: 3, voters: [1n, 2n, 3n] };
-  return { status, raft: { progress: role === 'leader' ? progress : [], stable: 9, votes: [] } } as unknown as {
+  const status = {
+    id: 1n,
+    role,
+    term: 3,
+    commit: 8,
+    lastIndex: 9,
+    lastTerm: 3,
+    voters: [1n, 2n, 3n],
+  };
+  return {
+    status,
+    raft: { progress: role === 'leader' ? progress : [], stable: 9, votes: [] },
+  } as unknown as {
     readonly status: MemberStatus;
     readonly raft: RaftAnswer;
   }; // no more of it is read
@@ -19,7 +33,18 @@ function standing(role: MemberStatus['role'], matches: readonly [number, number]
 
 /** A message of member 2. */
 const message = (type: MessageType, fields: Readonly<Record<string, unknown>> = {}): Message =>
-  ({ type, from: 2n, to: 1n, term: 3, entries: [], index: 0, logTerm: 3, commit: 8, reject: false, ...fields }) as unknown as Message; // as it would be decoded
+  ({
+    type,
+    from: 2n,
+    to: 1n,
+    term: 3,
+    entries: [],
+    index: 0,
+    logTerm: 3,
+    commit: 8,
+    reject: false,
+    ...fields,
+  }) as unknown as Message; // as it would be decoded
 
 describe('a message', () => {
   it.each<readonly [string, MemberStatus['role'], Message, QuestionKind | undefined]>([
@@ -27,20 +52,55 @@ describe('a message', () => {
     ['the question before it', 'leader', message('MsgPreVote', { term: 4 }), 'pre-vote'],
     ['a vote', 'candidate', message('MsgVoteResp'), 'votes'],
     ['a vote that comes late', 'leader', message('MsgVoteResp'), undefined],
-    ['entries', 'follower', message('MsgApp', { index: 9, entries: [{ index: 10, term: 3 }] }), 'append'],
+    [
+      'entries',
+      'follower',
+      message('MsgApp', { index: 9, entries: [{ index: 10, term: 3 }] }),
+      'append',
+    ],
     ['a commit index', 'follower', message('MsgApp', { index: 9, commit: 9 }), undefined],
     ['a probe beyond the log', 'follower', message('MsgApp', { index: 12 }), 'append'],
     ['a heartbeat', 'follower', message('MsgHeartbeat'), undefined],
-    ['a heartbeat of an earlier term', 'follower', message('MsgHeartbeat', { term: 2 }), 'old-leader'],
+    [
+      'a heartbeat of an earlier term',
+      'follower',
+      message('MsgHeartbeat', { term: 2 }),
+      'old-leader',
+    ],
     ['a leader of this term', 'candidate', message('MsgHeartbeat'), 'other-leader'],
     ['a leader of a later one', 'leader', message('MsgApp', { term: 4 }), 'other-leader'],
-    ['a later term in an answer', 'leader', message('MsgHeartbeatResp', { term: 4 }), 'other-leader'],
+    [
+      'a later term in an answer',
+      'leader',
+      message('MsgHeartbeatResp', { term: 4 }),
+      'other-leader',
+    ],
     ['news of an entry', 'leader', message('MsgAppResp', { index: 9 }), 'commit'],
-    ['an acknowledgement of what is committed', 'leader', message('MsgAppResp', { index: 8 }), undefined],
+    [
+      'an acknowledgement of what is committed',
+      'leader',
+      message('MsgAppResp', { index: 8 }),
+      undefined,
+    ],
     ['a refusal', 'leader', message('MsgAppResp', { index: 9, reject: true }), 'refused'],
-    ['a refusal that is overtaken', 'leader', message('MsgAppResp', { index: 7, reject: true }), undefined],
-    ['a snapshot', 'follower', message('MsgSnap', { snapshot: { index: 20, term: 3 } }), 'snapshot'],
-    ['a snapshot of what is there', 'follower', message('MsgSnap', { snapshot: { index: 8, term: 3 } }), undefined],
+    [
+      'a refusal that is overtaken',
+      'leader',
+      message('MsgAppResp', { index: 7, reject: true }),
+      undefined,
+    ],
+    [
+      'a snapshot',
+      'follower',
+      message('MsgSnap', { snapshot: { index: 20, term: 3 } }),
+      'snapshot',
+    ],
+    [
+      'a snapshot of what is there',
+      'follower',
+      message('MsgSnap', { snapshot: { index: 8, term: 3 } }),
+      undefined,
+    ],
     ['a read', 'leader', message('MsgReadIndex', { term: 0 }), 'read'],
     ['a proposal', 'leader', message('MsgProp', { term: 0 }), 'proposal'],
     ['a proposal to pass on', 'follower', message('MsgProp', { term: 0 }), undefined],
@@ -57,14 +117,18 @@ describe('the choices', () => {
     expect(indexes(message('MsgAppResp', { index: 9 }), standing('leader'))).toEqual([8, 9]);
     const far = standing('leader', [8, 10]);
     const status = { ...far.status, lastIndex: 12 };
-    expect(indexes(message('MsgAppResp', { index: 11 }), { ...far, status })).toEqual([8, 10, 11, 12]);
+    expect(indexes(message('MsgAppResp', { index: 11 }), { ...far, status })).toEqual([
+      8, 10, 11, 12,
+    ]);
   });
 
   it('of entries leave out what has no place', () => {
     const names = (index: number): readonly string[] =>
-      choicesFor('append', message('MsgApp', { index, entries: [{ index: index + 1, term: 3 }] }), standing('follower')).map(
-        ({ does }) => does,
-      );
+      choicesFor(
+        'append',
+        message('MsgApp', { index, entries: [{ index: index + 1, term: 3 }] }),
+        standing('follower'),
+      ).map(({ does }) => does);
     expect(names(9)).toEqual(['append', 'refuse', 'acknowledge', 'ignore']);
     expect(names(10)).toEqual(['refuse', 'acknowledge', 'ignore']);
   });

@@ -6,7 +6,14 @@
 import type { ManualAction, QuestionKind } from '#base/manual-action.ts';
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
-import type { Message, MsgApp, MsgAppResp, MsgHeartbeat, MsgSnap, MsgVoteResp } from '#etcd/raft/message.ts';
+import type {
+  Message,
+  MsgApp,
+  MsgAppResp,
+  MsgHeartbeat,
+  MsgSnap,
+  MsgVoteResp,
+} from '#etcd/raft/message.ts';
 
 /** What a member knows of itself when the message comes. */
 export interface PropertyStatus {
@@ -50,12 +57,17 @@ const deposes = (role: MemberStatus['role']): boolean => role === 'leader' || ro
 
 function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): QuestionKind | undefined {
   if (message.type === 'MsgPreVoteResp')
-    return role === 'pre-candidate' && (!message.reject || message.term === term) ? 'votes' : undefined;
+    return role === 'pre-candidate' && (!message.reject || message.term === term)
+      ? 'votes'
+      : undefined;
   if (message.term > term) return deposes(role) ? 'other-leader' : undefined;
   return role === 'candidate' && message.term === term ? 'votes' : undefined;
 }
 
-function ofLeader(message: MsgApp | MsgHeartbeat | MsgSnap, status: MemberStatus): QuestionKind | undefined {
+function ofLeader(
+  message: MsgApp | MsgHeartbeat | MsgSnap,
+  status: MemberStatus,
+): QuestionKind | undefined {
   const { role, term, commit, lastIndex, lastTerm } = status;
   if (message.term < term) return 'old-leader';
   if (deposes(role) && (message.term > term || role === 'candidate')) return 'other-leader';
@@ -80,19 +92,34 @@ const INDEXES_MAX = 4;
  * Up to where somebody may think that the log is committed: where it is, and wherever some member's log is known to
  * reach.
  */
-function commitsFor(message: MsgAppResp, { status, raft }: PropertyStatus): readonly ManualAction[] {
-  const known = raft.progress.map(({ id, match }) => (id === message.from ? Math.max(match, message.index) : match));
-  const ends = [...new Set([...known, status.lastIndex])].filter((index) => index > status.commit).sort((a, b) => a - b);
-  return [status.commit, ...ends.slice(1 - INDEXES_MAX)].map((index) => ({ does: 'commit', index }));
+function commitsFor(
+  message: MsgAppResp,
+  { status, raft }: PropertyStatus,
+): readonly ManualAction[] {
+  const known = raft.progress.map(({ id, match }) =>
+    id === message.from ? Math.max(match, message.index) : match,
+  );
+  const ends = [...new Set([...known, status.lastIndex])]
+    .filter((index) => index > status.commit)
+    .sort((a, b) => a - b);
+  return [status.commit, ...ends.slice(1 - INDEXES_MAX)].map((index) => ({
+    does: 'commit',
+    index,
+  }));
 }
 
 /**
  * What a member can do with the message, in the order in which it is offered. The right one is among them, wherever
  * that is.
  */
-export function choicesFor(kind: QuestionKind, message: Message, standing: PropertyStatus): readonly ManualAction[] {
+export function choicesFor(
+  kind: QuestionKind,
+  message: Message,
+  standing: PropertyStatus,
+): readonly ManualAction[] {
   const { lastIndex } = standing.status;
-  const plain = (...names: readonly ManualAction['does'][]): readonly ManualAction[] => names.map((does) => ({ does }));
+  const plain = (...names: readonly ManualAction['does'][]): readonly ManualAction[] =>
+    names.map((does) => ({ does }));
   switch (kind) {
     case 'vote':
     case 'pre-vote':
@@ -102,10 +129,14 @@ export function choicesFor(kind: QuestionKind, message: Message, standing: Prope
     case 'append': {
       // An entry without the one before it has no place.
       const hasPlace = message.type !== 'MsgApp' || message.index <= lastIndex;
-      return hasPlace ? plain('append', 'refuse', 'acknowledge', 'ignore') : plain('refuse', 'acknowledge', 'ignore');
+      return hasPlace
+        ? plain('append', 'refuse', 'acknowledge', 'ignore')
+        : plain('refuse', 'acknowledge', 'ignore');
     }
     case 'old-leader':
-      return message.type === 'MsgSnap' ? plain('ignore', 'acknowledge') : plain('append', 'refuse', 'ignore');
+      return message.type === 'MsgSnap'
+        ? plain('ignore', 'acknowledge')
+        : plain('append', 'refuse', 'ignore');
     case 'other-leader':
       return plain('step-down', 'lead', 'ignore');
     case 'commit':
@@ -125,4 +156,5 @@ export function choicesFor(kind: QuestionKind, message: Message, standing: Prope
   }
 }
 
-export const isSameDecision = (a: ManualAction, b: ManualAction): boolean => a.does === b.does && a.index === b.index;
+export const isSameDecision = (a: ManualAction, b: ManualAction): boolean =>
+  a.does === b.does && a.index === b.index;

@@ -4,7 +4,10 @@ import type { HostAnswer, HostCall } from '#sim/hosts/contract.ts';
 import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** @throws AssertionError if the contract is broken */
-export function playContract(play: () => Generator<HostCall, void, HostAnswer>, makeHost: () => SyncNodeHost): void {
+export function playContract(
+  play: () => Generator<HostCall, void, HostAnswer>,
+  makeHost: () => SyncNodeHost,
+): void {
   let host = makeHost();
   const answer = (call: HostCall): HostAnswer => {
     switch (call.type) {

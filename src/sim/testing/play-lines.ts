@@ -41,7 +41,10 @@ export function playLines(...lines: readonly string[]): PlayedLines {
   return {
     sim,
     printed,
-    failure: failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}\n${printed}`,
+    failure:
+      failure === undefined
+        ? undefined
+        : `${failure.line}: ${failure.text}: ${failure.message}\n${printed}`,
     events,
     blocks,
     hash: sim.traceHash().hash,

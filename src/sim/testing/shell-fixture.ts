@@ -27,7 +27,11 @@ export class ShellFixture {
   readonly session: ShellSession;
   #process = 0;
 
-  constructor(options: Partial<RunOptions> = {}, more: Readonly<Record<string, Program>> = {}, columns = 0) {
+  constructor(
+    options: Partial<RunOptions> = {},
+    more: Readonly<Record<string, Program>> = {},
+    columns = 0,
+  ) {
     const programs = { ...PROGRAMS, ...more };
     this.sim = Simulator.begin({
       spec: newRunSpec(1, { ...defaultRunOptions(), nodes: 1, ...options }),
@@ -80,10 +84,18 @@ export class ShellFixture {
   }
 
   /** Begins a line. */
-  begin(text: string, stdin: string | undefined): { readonly run: Run; readonly printed: () => Printed } {
+  begin(
+    text: string,
+    stdin: string | undefined,
+  ): { readonly run: Run; readonly printed: () => Printed } {
     const parts: { readonly stderr: boolean; readonly data: Bytes }[] = [];
-    const run = this.session.run({ text, stdin, say: (stderr, data) => void parts.push({ stderr, data }) });
-    const textOf = (chosen: typeof parts): string => fromUtf8(concatBytes(chosen.map((p) => p.data)));
+    const run = this.session.run({
+      text,
+      stdin,
+      say: (stderr, data) => void parts.push({ stderr, data }),
+    });
+    const textOf = (chosen: typeof parts): string =>
+      fromUtf8(concatBytes(chosen.map((p) => p.data)));
     const printed = (): Printed => ({
       stdout: textOf(parts.filter((p) => !p.stderr)),
       stderr: textOf(parts.filter((p) => p.stderr)),
@@ -100,7 +112,12 @@ export class ShellFixture {
 
   /** Plays for virtual milliseconds. */
   pass(millis: number): void {
-    const run = this.session.run({ text: `sleep ${millis / 1000}`, stdin: '', say: () => undefined, beside: 'pass' });
+    const run = this.session.run({
+      text: `sleep ${millis / 1000}`,
+      stdin: '',
+      say: () => undefined,
+      beside: 'pass',
+    });
     this.finish(run);
   }
 

@@ -99,7 +99,12 @@ export class ToyMember implements MemberMachine {
       this.#disk.flushed = this.#disk.counts.length;
       const event = this.#events.emit('save-completed', at, item.cause, { op: item.op });
       for (const { client, call } of s.pending.filter((p) => p.op === item.op)) {
-        replies.push({ type: 'message', id: { client, call }, body: utf8(`${this.#config.name} ${s.count}`), event });
+        replies.push({
+          type: 'message',
+          id: { client, call },
+          body: utf8(`${this.#config.name} ${s.count}`),
+          event,
+        });
         replies.push({ type: 'end', id: { client, call }, code: 0, message: '', event });
       }
       s.pending = s.pending.filter((p) => p.op !== item.op);
@@ -181,5 +186,6 @@ export const TOY_KIND: MemberKind<ToyMember, ToyDisk> = {
     });
     return { machine, output: machine.begin(info.now) };
   },
-  restore: (config, info, disk, state) => new ToyMember(config, info.actor, disk, decodePlain(state) as unknown as ToyState), // written by save
+  restore: (config, info, disk, state) =>
+    new ToyMember(config, info.actor, disk, decodePlain(state) as unknown as ToyState), // written by save
 };

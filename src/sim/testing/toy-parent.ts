@@ -14,7 +14,14 @@ export const parentProgram: Program = {
   start: ({ argv, env }) => ({
     state: null,
     effects: [
-      { type: 'spawn', child: 7, argv: argv.slice(2), env, output: argv[1] === 'piped' ? 'piped' : 'inherit', input: undefined },
+      {
+        type: 'spawn',
+        child: 7,
+        argv: argv.slice(2),
+        env,
+        output: argv[1] === 'piped' ? 'piped' : 'inherit',
+        input: undefined,
+      },
       { type: 'child-input', child: 7, data: utf8('from the parent'), end: true },
     ],
   }),
@@ -28,7 +35,10 @@ function parentAnswers(event: ProgramEvent): readonly ProgramEffect[] {
     case 'output':
       return [line(`child said ${fromUtf8(event.event.data).trim()}`)];
     case 'exit':
-      return [line(`child ended with ${event.event.code}`), { type: 'exit', code: event.event.code }];
+      return [
+        line(`child ended with ${event.event.code}`),
+        { type: 'exit', code: event.event.code },
+      ];
     case 'failed':
       return [line(event.event.message), { type: 'exit', code: 1 }];
   }
@@ -37,13 +47,24 @@ function parentAnswers(event: ProgramEvent): readonly ProgramEffect[] {
 /** `filer write PATH TEXT`, `filer read PATH`. */
 export const filerProgram: Program = {
   start: ({ argv: [, what, path = '', text = ''] }) => {
-    const request: FileRequest = what === 'write' ? { type: 'write', path, data: utf8(text), append: false } : { type: 'read', path };
+    const request: FileRequest =
+      what === 'write'
+        ? { type: 'write', path, data: utf8(text), append: false }
+        : { type: 'read', path };
     return { state: null, effects: [{ type: 'file', file: 1, request }] };
   },
   step: (state, event) => {
     if (event.type !== 'file') return { state, effects: [] };
     const { answer } = event;
-    const said = answer.type === 'data' ? fromUtf8(answer.data) : answer.type === 'error' ? answer.message : answer.type;
-    return { state, effects: [line(said), { type: 'exit', code: answer.type === 'error' ? 1 : 0 }] };
+    const said =
+      answer.type === 'data'
+        ? fromUtf8(answer.data)
+        : answer.type === 'error'
+          ? answer.message
+          : answer.type;
+    return {
+      state,
+      effects: [line(said), { type: 'exit', code: answer.type === 'error' ? 1 : 0 }],
+    };
   },
 };

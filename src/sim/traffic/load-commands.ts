@@ -11,22 +11,33 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 /** The load's processes, in the order of their start. */
 export function loadProcesses(core: SimState): readonly Process[] {
   const client = findClient(core, LOAD_CLIENT);
-  return client === undefined ? [] : [...client.processes.values()].filter((process) => process.argv[0] === LOAD_PROGRAM);
+  return client === undefined
+    ? []
+    : [...client.processes.values()].filter((process) => process.argv[0] === LOAD_PROGRAM);
 }
 
 /** What a process of the load has measured. */
 export const loadStateOf = (process: Process): LoadState => process.state as unknown as LoadState; // the program's own state
 
 /** The commands in order. @param load undefined: the load is to stop */
-export function loadCommands(sim: Simulator, load: LoadSettings | undefined): readonly SimCommand[] {
+export function loadCommands(
+  sim: Simulator,
+  load: LoadSettings | undefined,
+): readonly SimCommand[] {
   const running = loadProcesses(sim.core);
   if (load === undefined)
-    return running.filter((process) => loadStateOf(process).sending).map(({ name }) => ({ type: 'signal', process: name, signal: 'INT' }));
+    return running
+      .filter((process) => loadStateOf(process).sending)
+      .map(({ name }) => ({ type: 'signal', process: name, signal: 'INT' }));
   const all = sim.core.slots.flatMap((slot) => {
     const url = slot.config.clientUrls[0];
-    return url === undefined || (load.through !== undefined && slot.name !== load.through) ? [] : [endpointOf(url)];
+    return url === undefined || (load.through !== undefined && slot.name !== load.through)
+      ? []
+      : [endpointOf(url)];
   });
-  const starts = sim.spec().commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT);
+  const starts = sim
+    .spec()
+    .commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT);
   const round = 1 + sim.discardedStarts(LOAD_PROGRAM) + starts.length;
   return [
     ...running.map(({ name }): SimCommand => ({ type: 'signal', process: name, signal: 'KILL' })),

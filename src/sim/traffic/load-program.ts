@@ -17,12 +17,31 @@ import {
   WatchRequest,
 } from '#etcd/api/gen/rpc.ts';
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
-import { argvFlag, LOAD_DEFAULTS, parseMix, type LoadKind, type LoadMix } from '#terminal/load-settings.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import {
+  argvFlag,
+  LOAD_DEFAULTS,
+  parseMix,
+  type LoadKind,
+  type LoadMix,
+} from '#terminal/load-settings.ts';
+import type {
+  CallEvent,
+  Program,
+  ProgramEffect,
+  ProgramStart,
+  ProgramStep,
+} from '#terminal/program.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { asPlain } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
-import { ended, freshStats, rolled, underWay, type LoadStats, type LoadRequestStatus } from '#sim/traffic/load-stats.ts';
+import {
+  ended,
+  freshStats,
+  rolled,
+  underWay,
+  type LoadStats,
+  type LoadRequestStatus,
+} from '#sim/traffic/load-stats.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];
@@ -65,13 +84,17 @@ const TIMEOUTS_FROM = 10;
 const WRITES: ReadonlySet<LoadKind> = new Set(['put', 'del', 'txn', 'lease']);
 
 function begin({ argv, now }: ProgramStart): LoadState {
-  const number = (name: string, fallback: number): number => Number(argvFlag(argv, name) ?? fallback);
+  const number = (name: string, fallback: number): number =>
+    Number(argvFlag(argv, name) ?? fallback);
   const client = number('client', 1);
   return {
     settings: {
       endpoints: (argvFlag(argv, 'endpoints') ?? '127.0.0.1:2379').split(','),
       client,
-      intervalMicros: Math.max(1, Math.round((1_000_000 * number('clients', 1)) / number('rate', LOAD_DEFAULTS.rate))),
+      intervalMicros: Math.max(
+        1,
+        Math.round((1_000_000 * number('clients', 1)) / number('rate', LOAD_DEFAULTS.rate)),
+      ),
       mix: parseMix(argvFlag(argv, 'mix') ?? '') ?? LOAD_DEFAULTS.mix,
       keys: number('keys', LOAD_DEFAULTS.keys),
       size: number('size', LOAD_DEFAULTS.size),
@@ -96,23 +119,37 @@ function pick(mix: LoadMix, random: Prng): LoadKind {
   return 'get';
 }
 
-function request(kind: LoadKind, state: LoadState, random: Prng): { readonly method: string; readonly body: Bytes } {
+function request(
+  kind: LoadKind,
+  state: LoadState,
+  random: Prng,
+): { readonly method: string; readonly body: Bytes } {
   const { prefix, keys, size, client } = state.settings;
-  const key = utf8(`${prefix}${String(random.nextBelow(keys)).padStart(String(keys - 1).length, '0')}`);
+  const key = utf8(
+    `${prefix}${String(random.nextBelow(keys)).padStart(String(keys - 1).length, '0')}`,
+  );
   const value = utf8(`${client}.${state.next}`.padEnd(size, ' .').slice(0, size));
   const put = { type: 'requestPut' as const, value: PutRequest.create({ key, value }) };
   switch (kind) {
     case 'put':
       return { method: KVService.Put.path, body: PutRequest.encode(put.value).finish() };
     case 'get':
-      return { method: KVService.Range.path, body: RangeRequest.encode(RangeRequest.create({ key })).finish() };
+      return {
+        method: KVService.Range.path,
+        body: RangeRequest.encode(RangeRequest.create({ key })).finish(),
+      };
     case 'list': {
-      const rangeEnd = utf8(`${prefix.slice(0, -1)}${String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)}`);
+      const rangeEnd = utf8(
+        `${prefix.slice(0, -1)}${String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)}`,
+      );
       const range = RangeRequest.create({ key: utf8(prefix), rangeEnd, limit: LIST_MAX });
       return { method: KVService.Range.path, body: RangeRequest.encode(range).finish() };
     }
     case 'del':
-      return { method: KVService.DeleteRange.path, body: DeleteRangeRequest.encode(DeleteRangeRequest.create({ key })).finish() };
+      return {
+        method: KVService.DeleteRange.path,
+        body: DeleteRangeRequest.encode(DeleteRangeRequest.create({ key })).finish(),
+      };
     case 'txn': {
       const there = {
         key,
@@ -122,12 +159,19 @@ function request(kind: LoadKind, state: LoadState, random: Prng): { readonly met
         targetUnion: { type: 'version' as const, value: 0n },
       };
       const get = { type: 'requestRange' as const, value: RangeRequest.create({ key }) };
-      const txn = TxnRequest.create({ compare: [there], success: [{ request: put }, { request: get }], failure: [{ request: put }] });
+      const txn = TxnRequest.create({
+        compare: [there],
+        success: [{ request: put }, { request: get }],
+        failure: [{ request: put }],
+      });
       return { method: KVService.Txn.path, body: TxnRequest.encode(txn).finish() };
     }
     case 'watch': {
       const create = { type: 'createRequest' as const, value: WatchCreateRequest.create({ key }) };
-      return { method: WatchService.Watch.path, body: WatchRequest.encode(WatchRequest.create({ requestUnion: create })).finish() };
+      return {
+        method: WatchService.Watch.path,
+        body: WatchRequest.encode(WatchRequest.create({ requestUnion: create })).finish(),
+      };
     }
     case 'lease':
       return {
@@ -147,11 +191,21 @@ function send(state: LoadState, now: number): ProgramStep {
   const due: ProgramEffect = {
     type: 'timer',
     timer: SEND_TIMER,
-    afterMicros: Math.max(1, Math.floor(settings.intervalMicros / 2) + random.nextBelow(settings.intervalMicros)),
+    afterMicros: Math.max(
+      1,
+      Math.floor(settings.intervalMicros / 2) + random.nextBelow(settings.intervalMicros),
+    ),
   };
   if (state.underWay.length >= UNDER_WAY_MAX) {
     const stats = rolled(state.stats, now);
-    return { state: asPlain({ ...state, random: random.save(), stats: { ...stats, skipped: stats.skipped + 1 } }), effects: [due] };
+    return {
+      state: asPlain({
+        ...state,
+        random: random.save(),
+        stats: { ...stats, skipped: stats.skipped + 1 },
+      }),
+      effects: [due],
+    };
   }
   const kind = pick(settings.mix, random);
   const { method, body } = request(kind, state, random);
@@ -175,7 +229,13 @@ function send(state: LoadState, now: number): ProgramStep {
 }
 
 /** A request is over. @param isMoving the next one goes to the next endpoint */
-function finish(state: LoadState, call: UnderWay, outcome: LoadRequestStatus, now: number, isMoving: boolean): ProgramStep {
+function finish(
+  state: LoadState,
+  call: UnderWay,
+  outcome: LoadRequestStatus,
+  now: number,
+  isMoving: boolean,
+): ProgramStep {
   const effects: ProgramEffect[] = [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }];
   if (call.kind === 'watch' && outcome === 'ok') effects.push({ type: 'cancel', call: call.call });
   return {
@@ -196,11 +256,19 @@ const UNAVAILABLE = 14;
 function onCall(state: LoadState, call: UnderWay, event: CallEvent, now: number): ProgramStep {
   switch (event.type) {
     case 'message':
-      return call.kind === 'watch' ? finish(state, call, 'ok', now, false) : { state: asPlain(state), effects: [] };
+      return call.kind === 'watch'
+        ? finish(state, call, 'ok', now, false)
+        : { state: asPlain(state), effects: [] };
     case 'end':
       if (event.code === 0) return finish(state, call, 'ok', now, false);
       // Unavailable: a proposal may be in the log for all that.
-      return finish(state, call, event.code === UNAVAILABLE ? doubted(call.kind) : 'failed', now, event.code === UNAVAILABLE);
+      return finish(
+        state,
+        call,
+        event.code === UNAVAILABLE ? doubted(call.kind) : 'failed',
+        now,
+        event.code === UNAVAILABLE,
+      );
     case 'refused':
       return finish(state, call, 'failed', now, true);
     case 'broken':
@@ -221,17 +289,23 @@ export const loadProgram: Program = {
     switch (event.type) {
       case 'call': {
         const call = state.underWay.find((one) => one.call === event.call);
-        return call === undefined ? { state: plain, effects: [] } : onCall(state, call, event.event, now);
+        return call === undefined
+          ? { state: plain, effects: [] }
+          : onCall(state, call, event.event, now);
       }
       case 'timer': {
-        if (event.timer === SEND_TIMER) return state.sending ? send(state, now) : { state: plain, effects: [] };
+        if (event.timer === SEND_TIMER)
+          return state.sending ? send(state, now) : { state: plain, effects: [] };
         const call = state.underWay.find((one) => one.call === event.timer - TIMEOUTS_FROM);
         if (call === undefined) return { state: plain, effects: [] };
         const { state: after, effects } = finish(state, call, doubted(call.kind), now, true);
         return { state: after, effects: [...effects, { type: 'cancel', call: call.call }] };
       }
       case 'signal':
-        return { state: asPlain({ ...state, sending: false }), effects: [{ type: 'cancel-timer', timer: SEND_TIMER }] };
+        return {
+          state: asPlain({ ...state, sending: false }),
+          effects: [{ type: 'cancel-timer', timer: SEND_TIMER }],
+        };
       default:
         return { state: plain, effects: [] };
     }

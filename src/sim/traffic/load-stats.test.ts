@@ -1,6 +1,15 @@
 /** What a load client measures. */
 import { describe, expect, it } from 'vitest';
-import { BUCKET_MICROS, ended, freshStats, latencySlot, mergeBuckets, percentile, rolled, underWay } from '#sim/traffic/load-stats.ts';
+import {
+  BUCKET_MICROS,
+  ended,
+  freshStats,
+  latencySlot,
+  mergeBuckets,
+  percentile,
+  rolled,
+  underWay,
+} from '#sim/traffic/load-stats.ts';
 
 describe('latencies', () => {
   it('are told within an eighth of what they are', () => {
@@ -11,7 +20,11 @@ describe('latencies', () => {
   });
 
   it('have percentiles of their counts', () => {
-    const latencies = { [latencySlot(1000)]: 90, [latencySlot(50_000)]: 9, [latencySlot(900_000)]: 1 };
+    const latencies = {
+      [latencySlot(1000)]: 90,
+      [latencySlot(50_000)]: 9,
+      [latencySlot(900_000)]: 1,
+    };
     expect(percentile(latencies, 0.5)).toBeLessThan(1200);
     expect(percentile(latencies, 0.95)).toBeGreaterThan(40_000);
     expect(percentile(latencies, 1)).toBeGreaterThan(700_000);
@@ -21,7 +34,11 @@ describe('latencies', () => {
   it('of several clients add up', () => {
     const one = ended(freshStats(0), 'put', 'ok', 1000, 10).now;
     const two = ended(freshStats(0), 'put', 'unknown', 1000, 10).now;
-    expect(mergeBuckets(0, [one, two])).toMatchObject({ ok: 1, unknown: 1, latencies: { [latencySlot(1000)]: 1 } });
+    expect(mergeBuckets(0, [one, two])).toMatchObject({
+      ok: 1,
+      unknown: 1,
+      latencies: { [latencySlot(1000)]: 1 },
+    });
   });
 });
 

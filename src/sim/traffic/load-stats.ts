@@ -31,10 +31,19 @@ export interface LoadStats {
   readonly now: LoadBucket;
   readonly total: LoadBucket;
   readonly skipped: number;
-  readonly kinds: Readonly<Record<string, { readonly ok: number; readonly failed: number; readonly unknown: number }>>;
+  readonly kinds: Readonly<
+    Record<string, { readonly ok: number; readonly failed: number; readonly unknown: number }>
+  >;
 }
 
-const emptyBucket = (at: number): LoadBucket => ({ at, ok: 0, failed: 0, unknown: 0, inFlight: 0, latencies: {} });
+const emptyBucket = (at: number): LoadBucket => ({
+  at,
+  ok: 0,
+  failed: 0,
+  unknown: 0,
+  inFlight: 0,
+  latencies: {},
+});
 
 const startOf = (now: number): number => now - (now % BUCKET_MICROS);
 
@@ -50,20 +59,35 @@ export const freshStats = (now: number): LoadStats => ({
 export function rolled(stats: LoadStats, now: number): LoadStats {
   const at = startOf(now);
   if (at === stats.now.at) return stats;
-  const past = [...stats.past, stats.now].filter((bucket) => bucket.at > at - BUCKETS_MAX * BUCKET_MICROS);
+  const past = [...stats.past, stats.now].filter(
+    (bucket) => bucket.at > at - BUCKETS_MAX * BUCKET_MICROS,
+  );
   return { ...stats, past, now: emptyBucket(at) };
 }
 
-const counted = (latencies: Latencies, slot: number): Latencies => ({ ...latencies, [slot]: (latencies[slot] ?? 0) + 1 });
+const counted = (latencies: Latencies, slot: number): Latencies => ({
+  ...latencies,
+  [slot]: (latencies[slot] ?? 0) + 1,
+});
 
-const withOutcome = (bucket: LoadBucket, outcome: LoadRequestStatus, slot: number | undefined): LoadBucket => ({
+const withOutcome = (
+  bucket: LoadBucket,
+  outcome: LoadRequestStatus,
+  slot: number | undefined,
+): LoadBucket => ({
   ...bucket,
   [outcome]: bucket[outcome] + 1,
   latencies: slot === undefined ? bucket.latencies : counted(bucket.latencies, slot),
 });
 
 /** A request has ended. Only answered ones say how long an answer takes. */
-export function ended(stats: LoadStats, kind: string, outcome: LoadRequestStatus, micros: number, now: number): LoadStats {
+export function ended(
+  stats: LoadStats,
+  kind: string,
+  outcome: LoadRequestStatus,
+  micros: number,
+  now: number,
+): LoadStats {
   const at = rolled(stats, now);
   const slot = outcome === 'ok' ? latencySlot(micros) : undefined;
   const before = at.kinds[kind] ?? { ok: 0, failed: 0, unknown: 0 };
@@ -79,7 +103,11 @@ export function ended(stats: LoadStats, kind: string, outcome: LoadRequestStatus
 export function underWay(stats: LoadStats, count: number, now: number): LoadStats {
   const at = rolled(stats, now);
   if (count <= at.now.inFlight) return at;
-  return { ...at, now: { ...at.now, inFlight: count }, total: { ...at.total, inFlight: Math.max(at.total.inFlight, count) } };
+  return {
+    ...at,
+    now: { ...at.now, inFlight: count },
+    total: { ...at.total, inFlight: Math.max(at.total.inFlight, count) },
+  };
 }
 
 /** The bucket of a latency (µs, below 2^31): power of two and the three bits after its first. */
@@ -90,7 +118,8 @@ export function latencySlot(micros: number): number {
 }
 
 /** The middle of a bucket, µs. */
-const slotMicros = (slot: number): number => 2 ** Math.floor(slot / 8) * (1 + ((slot % 8) + 0.5) / 8);
+const slotMicros = (slot: number): number =>
+  2 ** Math.floor(slot / 8) * (1 + ((slot % 8) + 0.5) / 8);
 
 /** The latency (µs) that `share` of the requests did not exceed; 0 if there are none. */
 export function percentile(latencies: Latencies, share: number): number {
@@ -110,8 +139,10 @@ export function percentile(latencies: Latencies, share: number): number {
 export function mergeBuckets(at: number, buckets: readonly LoadBucket[]): LoadBucket {
   const latencies: Record<string, number> = {};
   for (const bucket of buckets)
-    for (const [slot, count] of Object.entries(bucket.latencies)) latencies[slot] = (latencies[slot] ?? 0) + count;
-  const sum = (of: (bucket: LoadBucket) => number): number => buckets.reduce((total, bucket) => total + of(bucket), 0);
+    for (const [slot, count] of Object.entries(bucket.latencies))
+      latencies[slot] = (latencies[slot] ?? 0) + count;
+  const sum = (of: (bucket: LoadBucket) => number): number =>
+    buckets.reduce((total, bucket) => total + of(bucket), 0);
   return {
     at,
     ok: sum((b) => b.ok),

@@ -11,7 +11,11 @@ import { watcherProgram } from '#sim/traffic/watcher-program.ts';
 import { writerProgram } from '#sim/traffic/writer-program.ts';
 
 /** With the load generator's client, and what stands for clients outside. */
-export const PROGRAMS: ProgramRegistry = { ...CONTROL_PROGRAMS, [LOAD_PROGRAM]: loadProgram, [EXTERNAL_PROGRAM]: externalProgram };
+export const PROGRAMS: ProgramRegistry = {
+  ...CONTROL_PROGRAMS,
+  [LOAD_PROGRAM]: loadProgram,
+  [EXTERNAL_PROGRAM]: externalProgram,
+};
 
 /** With the load of chaos and benchmarks, which no terminal offers. */
 export const LOAD_PROGRAMS: ProgramRegistry = {

@@ -60,7 +60,15 @@ export const TRAFFIC_MIXES: Readonly<Record<string, Weights>> = {
     put: 20,
     'large-put': 1,
   },
-  put: { get: 15, list: 15, 'stale-get': 10, 'stale-list': 10, 'multi-txn': 5, 'large-put': 1, put: 40 },
+  put: {
+    get: 15,
+    list: 15,
+    'stale-get': 10,
+    'stale-list': 10,
+    'multi-txn': 5,
+    'large-put': 1,
+    put: 40,
+  },
   delete: { put: 50, delete: 50 },
   large: { 'large-put': 1 },
   kubernetes: { list: 10, 'guarded-update': 90, 'guarded-delete': 5, 'guarded-create': 5 },
@@ -107,9 +115,14 @@ const pickKind = (weights: Weights, random: Prng): TrafficKind => {
 
 const valueOf = ({ client, next }: TrafficMemory): string => `${client}-${next}`;
 const put = (key: string, value: string, lease = 0n): RequestOp => ({
-  request: { type: 'requestPut', value: PutRequest.create({ key: utf8(key), value: utf8(value), lease }) },
+  request: {
+    type: 'requestPut',
+    value: PutRequest.create({ key: utf8(key), value: utf8(value), lease }),
+  },
 });
-const get = (key: string): RequestOp => ({ request: { type: 'requestRange', value: RangeRequest.create({ key: utf8(key) }) } });
+const get = (key: string): RequestOp => ({
+  request: { type: 'requestRange', value: RangeRequest.create({ key: utf8(key) }) },
+});
 const remove = (key: string): RequestOp => ({
   request: { type: 'requestDeleteRange', value: DeleteRangeRequest.create({ key: utf8(key) }) },
 });
@@ -117,28 +130,47 @@ const remove = (key: string): RequestOp => ({
 /** A lease's id is the client's own choice, so that it is known also where the grant's answer is lost. */
 const leaseIdOf = ({ client, next }: TrafficMemory): bigint => {
   let hash = 7n;
-  for (const letter of `${client} ${next}`) hash = (hash * 131n + BigInt(letter.charCodeAt(0))) & 0x7fff_ffff_ffffn;
+  for (const letter of `${client} ${next}`)
+    hash = (hash * 131n + BigInt(letter.charCodeAt(0))) & 0x7fff_ffff_ffffn;
   return hash;
 };
 
 /** Draws the next request. @param keys number of hot keys */
-export function drawCall(mix: string, keys: number, memory: TrafficMemory, random: Prng): TrafficCall {
+export function drawCall(
+  mix: string,
+  keys: number,
+  memory: TrafficMemory,
+  random: Prng,
+): TrafficCall {
   const kind = pickKind(TRAFFIC_MIXES[mix] ?? TRAFFIC_MIXES['put'] ?? {}, random);
   return { kind, ...buildCall(kind, `${PREFIX}${random.nextBelow(keys)}`, keys, memory, random) };
 }
 
 type Built = Omit<TrafficCall, 'kind'>;
 
-function buildCall(kind: TrafficKind, key: string, keys: number, memory: TrafficMemory, random: Prng): Built {
+function buildCall(
+  kind: TrafficKind,
+  key: string,
+  keys: number,
+  memory: TrafficMemory,
+  random: Prng,
+): Built {
   switch (kind) {
     case 'get':
       return range({ key: utf8(key) });
     case 'stale-get':
       return range({ key: utf8(key), serializable: true });
     case 'past-get':
-      return range({ key: utf8(key), revision: BigInt(Math.max(1, memory.revision - random.nextBelow(20))) });
+      return range({
+        key: utf8(key),
+        revision: BigInt(Math.max(1, memory.revision - random.nextBelow(20))),
+      });
     case 'list':
-      return range({ key: utf8(PREFIX), rangeEnd: PREFIX_END, limit: BigInt(random.nextBelow(2) * 3) });
+      return range({
+        key: utf8(PREFIX),
+        rangeEnd: PREFIX_END,
+        limit: BigInt(random.nextBelow(2) * 3),
+      });
     case 'stale-list':
       return range({ key: utf8(PREFIX), rangeEnd: PREFIX_END, serializable: true });
     case 'put':
@@ -146,7 +178,9 @@ function buildCall(kind: TrafficKind, key: string, keys: number, memory: Traffic
     case 'large-put':
       return putCall(key, `${valueOf(memory)} ${'x'.repeat(LARGE_BYTES)}`);
     case 'delete': {
-      const body = DeleteRangeRequest.encode(DeleteRangeRequest.create({ key: utf8(key), prevKv: true })).finish();
+      const body = DeleteRangeRequest.encode(
+        DeleteRangeRequest.create({ key: utf8(key), prevKv: true }),
+      ).finish();
       return { method: KVService.DeleteRange.path, body };
     }
     case 'multi-txn':
@@ -162,11 +196,20 @@ function buildCall(kind: TrafficKind, key: string, keys: number, memory: Traffic
     case 'renew-lease':
     case 'revoke-lease':
       // Now and then a lease is left to end by itself.
-      return leaseCall(kind, key, kind === 'put-with-lease' && random.nextBelow(5) === 0 ? { ...memory, lease: 0n } : memory);
+      return leaseCall(
+        kind,
+        key,
+        kind === 'put-with-lease' && random.nextBelow(5) === 0 ? { ...memory, lease: 0n } : memory,
+      );
     case 'compact':
     case 'compact-newest': {
-      const revision = BigInt(Math.max(1, memory.revision - (kind === 'compact' ? random.nextBelow(3) : 0)));
-      return { method: KVService.Compact.path, body: CompactionRequest.encode(CompactionRequest.create({ revision })).finish() };
+      const revision = BigInt(
+        Math.max(1, memory.revision - (kind === 'compact' ? random.nextBelow(3) : 0)),
+      );
+      return {
+        method: KVService.Compact.path,
+        body: CompactionRequest.encode(CompactionRequest.create({ revision })).finish(),
+      };
     }
   }
 }
@@ -177,7 +220,9 @@ const range = (fields: Partial<RangeRequest>): Built => ({
 });
 const putCall = (key: string, value: string, lease = 0n): Built => ({
   method: KVService.Put.path,
-  body: PutRequest.encode(PutRequest.create({ key: utf8(key), value: utf8(value), lease, prevKv: true })).finish(),
+  body: PutRequest.encode(
+    PutRequest.create({ key: utf8(key), value: utf8(value), lease, prevKv: true }),
+  ).finish(),
 });
 
 /** Four operations on different keys. */
@@ -187,12 +232,20 @@ function multiOps(keys: number, memory: TrafficMemory, random: Prng): readonly R
   const count = Math.min(4, keys);
   return Array.from({ length: count }, (_, i) => {
     const dice = random.nextBelow(4);
-    return dice === 0 ? get(keyAt(i)) : dice === 1 ? remove(keyAt(i)) : put(keyAt(i), `${valueOf(memory)}.${i}`);
+    return dice === 0
+      ? get(keyAt(i))
+      : dice === 1
+        ? remove(keyAt(i))
+        : put(keyAt(i), `${valueOf(memory)}.${i}`);
   });
 }
 
 /** @param guard a key and the modification revision that it must have */
-function txn(guard: readonly [string, number] | undefined, success: readonly RequestOp[], failure: readonly RequestOp[]): Built {
+function txn(
+  guard: readonly [string, number] | undefined,
+  success: readonly RequestOp[],
+  failure: readonly RequestOp[],
+): Built {
   const compare =
     guard === undefined
       ? []
@@ -205,14 +258,23 @@ function txn(guard: readonly [string, number] | undefined, success: readonly Req
             targetUnion: { type: 'modRevision' as const, value: BigInt(guard[1]) },
           },
         ];
-  return { method: KVService.Txn.path, body: TxnRequest.encode(TxnRequest.create({ compare, success, failure })).finish() };
+  return {
+    method: KVService.Txn.path,
+    body: TxnRequest.encode(TxnRequest.create({ compare, success, failure })).finish(),
+  };
 }
 
 /** Without a lease the client gets itself one first. */
-function leaseCall(kind: 'put-with-lease' | 'renew-lease' | 'revoke-lease', key: string, memory: TrafficMemory): Built {
+function leaseCall(
+  kind: 'put-with-lease' | 'renew-lease' | 'revoke-lease',
+  key: string,
+  memory: TrafficMemory,
+): Built {
   const { lease } = memory;
   if (lease === 0n) {
-    const body = LeaseGrantRequest.encode(LeaseGrantRequest.create({ ID: leaseIdOf(memory), TTL: LEASE_TTL })).finish();
+    const body = LeaseGrantRequest.encode(
+      LeaseGrantRequest.create({ ID: leaseIdOf(memory), TTL: LEASE_TTL }),
+    ).finish();
     return { method: LeaseService.LeaseGrant.path, body };
   }
   if (kind === 'put-with-lease') return putCall(key, valueOf(memory), lease);
@@ -221,5 +283,8 @@ function leaseCall(kind: 'put-with-lease' | 'renew-lease' | 'revoke-lease', key:
       method: LeaseService.LeaseKeepAlive.path,
       body: LeaseKeepAliveRequest.encode(LeaseKeepAliveRequest.create({ ID: lease })).finish(),
     };
-  return { method: LeaseService.LeaseRevoke.path, body: LeaseRevokeRequest.encode(LeaseRevokeRequest.create({ ID: lease })).finish() };
+  return {
+    method: LeaseService.LeaseRevoke.path,
+    body: LeaseRevokeRequest.encode(LeaseRevokeRequest.create({ ID: lease })).finish(),
+  };
 }

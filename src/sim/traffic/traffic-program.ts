@@ -5,10 +5,22 @@
  * signal.
  */
 
-import { LeaseGrantResponse, LeaseKeepAliveResponse, PutResponse, RangeResponse, TxnResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  LeaseGrantResponse,
+  LeaseKeepAliveResponse,
+  PutResponse,
+  RangeResponse,
+  TxnResponse,
+} from '#etcd/api/gen/rpc.ts';
 import type { KeyValue } from '#etcd/api/gen/kv.ts';
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import type {
+  CallEvent,
+  Program,
+  ProgramEffect,
+  ProgramStart,
+  ProgramStep,
+} from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { asPlain } from '#base/serializable.ts';
@@ -58,7 +70,10 @@ function begin({ argv }: ProgramStart): TrafficState {
   };
 }
 
-function ask(state: TrafficState): { readonly state: TrafficState; readonly effects: readonly ProgramEffect[] } {
+function ask(state: TrafficState): {
+  readonly state: TrafficState;
+  readonly effects: readonly ProgramEffect[];
+} {
   const { settings, memory } = state;
   const random = restorePrng(state.random);
   const { method, body } = drawCall(settings.mix, settings.keys, memory, random);
@@ -81,12 +96,26 @@ function ask(state: TrafficState): { readonly state: TrafficState; readonly effe
 }
 
 /** The next request after a pause. @param moves to the next endpoint */
-function rest(state: TrafficState, isMoving: boolean, effects: readonly ProgramEffect[] = []): ProgramStep {
+function rest(
+  state: TrafficState,
+  isMoving: boolean,
+  effects: readonly ProgramEffect[] = [],
+): ProgramStep {
   const { settings, random, memory, method } = state;
-  const next: TrafficState = { settings, random, memory, call: 0, method, endpoint: state.endpoint + (isMoving ? 1 : 0) };
+  const next: TrafficState = {
+    settings,
+    random,
+    memory,
+    call: 0,
+    method,
+    endpoint: state.endpoint + (isMoving ? 1 : 0),
+  };
   return {
     state: asPlain(next),
-    effects: [...effects, { type: 'timer', timer: TIMER, afterMicros: Math.max(1000, state.settings.pauseMicros) }],
+    effects: [
+      ...effects,
+      { type: 'timer', timer: TIMER, afterMicros: Math.max(1000, state.settings.pauseMicros) },
+    ],
   };
 }
 
@@ -94,13 +123,22 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
   switch (event.type) {
     case 'message': {
       const { settings, random, call, method, endpoint } = state;
-      const next: TrafficState = { settings, random, memory: learn(state.memory, method, event.body), call, method, endpoint };
-      if (state.method !== LeaseService.LeaseKeepAlive.path) return { state: asPlain(next), effects: [] };
+      const next: TrafficState = {
+        settings,
+        random,
+        memory: learn(state.memory, method, event.body),
+        call,
+        method,
+        endpoint,
+      };
+      if (state.method !== LeaseService.LeaseKeepAlive.path)
+        return { state: asPlain(next), effects: [] };
       return rest(next, false, [{ type: 'cancel', call: state.call }]);
     }
     case 'end':
       // A lease that is gone is not asked for again.
-      if (event.code === 5) return rest({ ...state, memory: { ...state.memory, lease: 0n } }, false);
+      if (event.code === 5)
+        return rest({ ...state, memory: { ...state.memory, lease: 0n } }, false);
       return rest(state, event.code !== 0 && event.code !== 11);
     case 'refused':
     case 'broken':
@@ -113,7 +151,10 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
 
 /** What an answer tells. */
 function learn(memory: TrafficMemory, method: string, body: Bytes): TrafficMemory {
-  const heard = (revision: bigint | undefined, seen: Readonly<Record<string, number>> = memory.seen): TrafficMemory => ({
+  const heard = (
+    revision: bigint | undefined,
+    seen: Readonly<Record<string, number>> = memory.seen,
+  ): TrafficMemory => ({
     client: memory.client,
     next: memory.next,
     revision: Math.max(memory.revision, Number(revision ?? 0n)),
@@ -137,7 +178,11 @@ function learn(memory: TrafficMemory, method: string, body: Bytes): TrafficMemor
       const { header, responses } = TxnResponse.decode(body);
       return heard(
         header?.revision,
-        seeing(responses.flatMap(({ response }) => (response?.type === 'responseRange' ? response.value.kvs : []))),
+        seeing(
+          responses.flatMap(({ response }) =>
+            response?.type === 'responseRange' ? response.value.kvs : [],
+          ),
+        ),
       );
     }
     case LeaseService.LeaseGrant.path: {
@@ -165,7 +210,9 @@ export const trafficProgram: Program = {
     const state = plain as unknown as TrafficState; // what start and this function returned before
     switch (event.type) {
       case 'call':
-        return event.call === state.call ? onCall(state, event.event) : { state: plain, effects: [] };
+        return event.call === state.call
+          ? onCall(state, event.event)
+          : { state: plain, effects: [] };
       case 'timer': {
         if (state.call !== 0) return rest(state, true, [{ type: 'cancel', call: state.call }]);
         const next = ask(state);

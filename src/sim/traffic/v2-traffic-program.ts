@@ -111,7 +111,9 @@ export const v2TrafficProgram: Program = {
     const state = plain as unknown as V2State; // what start and this function returned before
     switch (event.type) {
       case 'call':
-        return event.call === state.call ? onCall(state, event.event) : { state: plain, effects: [] };
+        return event.call === state.call
+          ? onCall(state, event.event)
+          : { state: plain, effects: [] };
       case 'timer':
         return state.call === 0 ? ask(state) : rest(state, true, true);
       case 'signal':

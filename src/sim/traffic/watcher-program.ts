@@ -6,7 +6,13 @@
  * a signal.
  */
 
-import { WatchCreateRequest, WatchCreateRequest_FilterType, WatchProgressRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  WatchCreateRequest,
+  WatchCreateRequest_FilterType,
+  WatchProgressRequest,
+  WatchRequest,
+  WatchResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
@@ -44,11 +50,17 @@ const createBody = (index: number, startRevision: number): Bytes =>
     // A wanted id of 0 means any; the stream counts from 0 of itself.
     requestUnion: {
       type: 'createRequest',
-      value: WatchCreateRequest.create({ ...WATCHES[index], startRevision: BigInt(startRevision), watchId: BigInt(index) }),
+      value: WatchCreateRequest.create({
+        ...WATCHES[index],
+        startRevision: BigInt(startRevision),
+        watchId: BigInt(index),
+      }),
     },
   }).finish();
 
-const PROGRESS_BODY = WatchRequest.encode({ requestUnion: { type: 'progressRequest', value: WatchProgressRequest.create() } }).finish();
+const PROGRESS_BODY = WatchRequest.encode({
+  requestUnion: { type: 'progressRequest', value: WatchProgressRequest.create() },
+}).finish();
 
 function open(state: WatcherState): ProgramStep {
   const call = state.nextCall;
@@ -65,7 +77,11 @@ function open(state: WatcherState): ProgramStep {
         token: '',
         ...(state.requireLeader ? { requireLeader: true } : {}),
       },
-      ...state.from.map((revision, i): ProgramEffect => ({ type: 'send', call, body: createBody(i, revision) })),
+      ...state.from.map((revision, i): ProgramEffect => ({
+        type: 'send',
+        call,
+        body: createBody(i, revision),
+      })),
       { type: 'timer', timer: PROGRESS, afterMicros: PROGRESS_MICROS },
     ],
   };
@@ -74,13 +90,19 @@ function open(state: WatcherState): ProgramStep {
 function again(state: WatcherState, effects: readonly ProgramEffect[]): ProgramStep {
   return {
     state: asPlain({ ...state, call: 0, endpoint: state.endpoint + 1 }),
-    effects: [...effects, { type: 'cancel-timer', timer: PROGRESS }, { type: 'timer', timer: PAUSE, afterMicros: state.pauseMicros }],
+    effects: [
+      ...effects,
+      { type: 'cancel-timer', timer: PROGRESS },
+      { type: 'timer', timer: PAUSE, afterMicros: state.pauseMicros },
+    ],
   };
 }
 
 function onCall(state: WatcherState, event: CallEvent): ProgramStep {
   if (event.type !== 'message') return again(state, []);
-  const { watchId, canceled, compactRevision, created, header, events } = WatchResponse.decode(event.body);
+  const { watchId, canceled, compactRevision, created, header, events } = WatchResponse.decode(
+    event.body,
+  );
   const id = Number(watchId);
   const from = state.from.map((revision, i) => {
     if (id !== i && id !== -1) return revision;
@@ -92,8 +114,18 @@ function onCall(state: WatcherState, event: CallEvent): ProgramStep {
     return Math.max(revision, Number(last ?? header?.revision ?? 0n) + 1);
   });
   const { endpoints, pauseMicros, requireLeader, endpoint, call, nextCall } = state;
-  const next: WatcherState = { endpoints, pauseMicros, requireLeader, endpoint, call, nextCall, from };
-  return canceled ? again(next, [{ type: 'cancel', call: state.call }]) : { state: asPlain(next), effects: [] };
+  const next: WatcherState = {
+    endpoints,
+    pauseMicros,
+    requireLeader,
+    endpoint,
+    call,
+    nextCall,
+    from,
+  };
+  return canceled
+    ? again(next, [{ type: 'cancel', call: state.call }])
+    : { state: asPlain(next), effects: [] };
 }
 
 export const watcherProgram: Program = {
@@ -101,14 +133,24 @@ export const watcherProgram: Program = {
     const endpoints = programFlag(argv, 'endpoints', '127.0.0.1:2379').split(',');
     const pauseMicros = Math.max(1000, millis(Number(programFlag(argv, 'pause-ms', '100'))));
     const requireLeader = programFlag(argv, 'require-leader', 'no') === 'yes';
-    return open({ endpoints, pauseMicros, requireLeader, endpoint: 0, call: 0, nextCall: 1, from: WATCHES.map(() => 0) });
+    return open({
+      endpoints,
+      pauseMicros,
+      requireLeader,
+      endpoint: 0,
+      call: 0,
+      nextCall: 1,
+      from: WATCHES.map(() => 0),
+    });
   },
 
   step(plain, event) {
     const state = plain as unknown as WatcherState; // what start and this function returned before
     switch (event.type) {
       case 'call':
-        return event.call === state.call ? onCall(state, event.event) : { state: plain, effects: [] };
+        return event.call === state.call
+          ? onCall(state, event.event)
+          : { state: plain, effects: [] };
       case 'timer':
         if (event.timer === PAUSE) return open(state);
         if (state.call === 0) return { state: plain, effects: [] };

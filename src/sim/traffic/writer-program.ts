@@ -8,7 +8,13 @@
 
 import { PutRequest, PutResponse, RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import type {
+  CallEvent,
+  Program,
+  ProgramEffect,
+  ProgramStart,
+  ProgramStep,
+} from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { asPlain } from '#base/serializable.ts';
@@ -76,13 +82,21 @@ function put(state: WriterState, at: number, effects: ProgramEffect[]): void {
   if (before === undefined || (settings.count > 0 && state.nextKey >= settings.count)) return;
   const call = state.nextCall * settings.lanes + at;
   state.nextCall++;
-  const lane: Lane = { call, key: settings.gets === true ? at : state.nextKey++, endpoint: before.endpoint, revision: 0 };
+  const lane: Lane = {
+    call,
+    key: settings.gets === true ? at : state.nextKey++,
+    endpoint: before.endpoint,
+    revision: 0,
+  };
   state.lanes[at] = lane;
   const key = utf8(keyOf(state, lane));
   const [method, body] =
     settings.gets === true
       ? [KVService.Range.path, RangeRequest.encode(RangeRequest.create({ key })).finish()]
-      : [KVService.Put.path, PutRequest.encode(PutRequest.create({ key, value: settings.value })).finish()];
+      : [
+          KVService.Put.path,
+          PutRequest.encode(PutRequest.create({ key, value: settings.value })).finish(),
+        ];
   const endpoint = settings.endpoints[lane.endpoint % settings.endpoints.length] ?? '';
   effects.push(
     { type: 'open', call, endpoint, method, body, token: '' },
@@ -95,17 +109,29 @@ function failLane(state: WriterState, at: number, why: string, effects: ProgramE
   if (lane === undefined) return;
   if (state.settings.report) effects.push(line(`fail ${keyOf(state, lane)} ${why}`));
   state.lanes[at] = { ...lane, call: 0, endpoint: lane.endpoint + 1 };
-  effects.push({ type: 'timer', timer: at, afterMicros: Math.max(1000, state.settings.pauseMicros) });
+  effects.push({
+    type: 'timer',
+    timer: at,
+    afterMicros: Math.max(1000, state.settings.pauseMicros),
+  });
 }
 
-function onCall(state: WriterState, call: number, event: CallEvent, effects: ProgramEffect[]): void {
+function onCall(
+  state: WriterState,
+  call: number,
+  event: CallEvent,
+  effects: ProgramEffect[],
+): void {
   const at = laneOf(state, call);
   const lane = state.lanes[at];
   if (lane?.call !== call) return; // of a put that was given up
   switch (event.type) {
     case 'message':
       // A get's answer begins with the same header.
-      state.lanes[at] = { ...lane, revision: Number(PutResponse.decode(event.body).header?.revision ?? 0n) };
+      state.lanes[at] = {
+        ...lane,
+        revision: Number(PutResponse.decode(event.body).header?.revision ?? 0n),
+      };
       return;
     case 'end':
       if (event.code !== 0) {
@@ -115,7 +141,8 @@ function onCall(state: WriterState, call: number, event: CallEvent, effects: Pro
       state.acked++;
       if (state.settings.report) effects.push(line(`ack ${keyOf(state, lane)} ${lane.revision}`));
       state.lanes[at] = { ...lane, call: 0 };
-      if (state.settings.pauseMicros > 0) effects.push({ type: 'timer', timer: at, afterMicros: state.settings.pauseMicros });
+      if (state.settings.pauseMicros > 0)
+        effects.push({ type: 'timer', timer: at, afterMicros: state.settings.pauseMicros });
       else put(state, at, effects);
       return;
     case 'refused':
@@ -135,7 +162,12 @@ function finish(state: WriterState, effects: ProgramEffect[], code: number): Pro
 export const writerProgram: Program = {
   start(start) {
     const settings = readSettings(start);
-    const lanes = Array.from({ length: settings.lanes }, (_, endpoint): Lane => ({ call: 0, key: 0, endpoint, revision: 0 }));
+    const lanes = Array.from({ length: settings.lanes }, (_, endpoint): Lane => ({
+      call: 0,
+      key: 0,
+      endpoint,
+      revision: 0,
+    }));
     // Call numbers begin above 0, which stands for "no call".
     const state: WriterState = { settings, lanes, nextKey: 0, nextCall: 1, acked: 0 };
     const effects: ProgramEffect[] = [];
@@ -174,7 +206,10 @@ export const writerProgram: Program = {
       case 'file':
       case 'child':
     }
-    const done = state.settings.count > 0 && state.nextKey >= state.settings.count && state.lanes.every((lane) => lane.call === 0);
+    const done =
+      state.settings.count > 0 &&
+      state.nextKey >= state.settings.count &&
+      state.lanes.every((lane) => lane.call === 0);
     return done ? finish(state, effects, 0) : { state: asPlain(state), effects };
   },
 };

@@ -35,9 +35,14 @@ export interface ConfigFile {
  */
 export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   const text = textOfFile(file);
-  if (text.length > FILE_MAX) throw new ServerProblem('verify', `the configuration file is longer than ${FILE_MAX} characters`);
+  if (text.length > FILE_MAX)
+    throw new ServerProblem(
+      'verify',
+      `the configuration file is longer than ${FILE_MAX} characters`,
+    );
   const content = parsed(text);
-  if (content === null || content === undefined) return { values: new Map(), unknown: [], tolerated: [], misplaced: [] };
+  if (content === null || content === undefined)
+    return { values: new Map(), unknown: [], tolerated: [], misplaced: [] };
   if (typeof content !== 'object' || Array.isArray(content))
     throw new ServerProblem('verify', mismatch(typeOf(content), 'value of type embed.configYAML'));
   const values = new Map<string, string>();
@@ -47,28 +52,41 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   for (const [key, value] of pairs) {
     const kind = kindOf(key, profile);
     if (TLS_SECTIONS.has(key)) readSection(key, value, profile, values);
-    else if (kind === undefined || kind === 'ignored' || key === 'config-file' || key === 'version') unknown.push(key);
+    else if (kind === undefined || kind === 'ignored' || key === 'config-file' || key === 'version')
+      unknown.push(key);
     else if (value !== null && value !== '') {
       const field = { key, kind, profile };
       values.set(key, LISTS.has(key) ? [value].flat().map(String).join(',') : textOf(field, value));
       const isSpelled = kind === 'duration' && typeof value === 'string' && !isFrom(profile, '3.6');
-      if (isSpelled || (LISTS.has(key) && !Array.isArray(value))) tolerated.push(mismatch(typeOf(value), goField(field)));
+      if (isSpelled || (LISTS.has(key) && !Array.isArray(value)))
+        tolerated.push(mismatch(typeOf(value), goField(field)));
     }
   }
   // Only a command line has to give both.
-  if (values.has('listen-client-urls') && !values.has('advertise-client-urls')) values.set('advertise-client-urls', '');
-  const misplaced = pairs.map(([key]) => key).filter((key) => TLS_KEYS.includes(key.replace(/^peer-/, '')));
+  if (values.has('listen-client-urls') && !values.has('advertise-client-urls'))
+    values.set('advertise-client-urls', '');
+  const misplaced = pairs
+    .map(([key]) => key)
+    .filter((key) => TLS_KEYS.includes(key.replace(/^peer-/, '')));
   return { values, unknown, tolerated, misplaced };
 }
 
 /** The keys about TLS stand in sections of their own, by the same names in each. */
-function readSection(section: string, content: unknown, profile: string, values: Map<string, string>): void {
+function readSection(
+  section: string,
+  content: unknown,
+  profile: string,
+  values: Map<string, string>,
+): void {
   if (typeof content !== 'object' || content === null) return;
   const pairs: readonly (readonly [string, unknown])[] = Object.entries(content);
   for (const [key, value] of pairs) {
     const kind = TLS_KEYS.includes(key) ? kindOf(key, profile) : undefined;
     if (kind !== undefined && value !== null && value !== '')
-      values.set(`${TLS_SECTIONS.get(section) ?? ''}${key}`, textOf({ key, kind, profile, section }, value));
+      values.set(
+        `${TLS_SECTIONS.get(section) ?? ''}${key}`,
+        textOf({ key, kind, profile, section }, value),
+      );
   }
 }
 
@@ -77,21 +95,38 @@ function textOfFile(file: Bytes): string {
   const read = decodeText(file);
   if (read.type === 'ok') return read.text;
   if (read.problem.type === 'empty') return '';
-  throw new ServerProblem('verify', `error converting YAML to JSON: yaml: ${problemText(read.problem)}`);
+  throw new ServerProblem(
+    'verify',
+    `error converting YAML to JSON: yaml: ${problemText(read.problem)}`,
+  );
 }
 
 function parsed(text: string): unknown {
-  if (isYamlTooDeep(text)) throw new ServerProblem('verify', 'error converting YAML to JSON: yaml: nested too deeply');
+  if (isYamlTooDeep(text))
+    throw new ServerProblem('verify', 'error converting YAML to JSON: yaml: nested too deeply');
   try {
-    return parse(text, { maxAliasCount: ALIASES_MAX, logLevel: 'error', uniqueKeys: false }) as unknown; // the library says any
+    return parse(text, {
+      maxAliasCount: ALIASES_MAX,
+      logLevel: 'error',
+      uniqueKeys: false,
+    }) as unknown; // the library says any
   } catch (error) {
     if (error instanceof YAMLParseError) {
       const [first = ''] = error.message.split('\n');
-      const why = error.code === 'TAB_AS_INDENT' ? 'found a tab character that violates indentation' : first.replace(/ at line \d.*/, '');
+      const why =
+        error.code === 'TAB_AS_INDENT'
+          ? 'found a tab character that violates indentation'
+          : first.replace(/ at line \d.*/, '');
       const line = error.linePos?.[0].line ?? 1;
-      throw new ServerProblem('verify', `error converting YAML to JSON: yaml: line ${line}: ${why}`);
+      throw new ServerProblem(
+        'verify',
+        `error converting YAML to JSON: yaml: line ${line}: ${why}`,
+      );
     }
-    throw new ServerProblem('verify', `error converting YAML to JSON: yaml: ${error instanceof Error ? error.message : 'unreadable'}`);
+    throw new ServerProblem(
+      'verify',
+      `error converting YAML to JSON: yaml: ${error instanceof Error ? error.message : 'unreadable'}`,
+    );
   }
 }
 
@@ -107,7 +142,10 @@ const GO_TYPES: Readonly<Record<FlagKind, string>> = {
 };
 
 /** Keys whose type is not the usual one of their kind. */
-const OWN_TYPES: Readonly<Record<string, string>> = { 'snapshot-count': 'uint64', 'backend-batch-limit': 'int' };
+const OWN_TYPES: Readonly<Record<string, string>> = {
+  'snapshot-count': 'uint64',
+  'backend-batch-limit': 'int',
+};
 const LISTS: ReadonlySet<string> = new Set(['log-outputs', 'cipher-suites']);
 
 interface Field {
@@ -119,22 +157,30 @@ interface Field {
 
 /** How Go names a key and its type: from 1.24 on with the embedded struct that has it. */
 function goField({ key, kind, profile, section }: Field): string {
-  const isApart = section !== undefined || /(?:peer|client|http)-urls$|^cors$|^host-whitelist$/.test(key);
+  const isApart =
+    section !== undefined || /(?:peer|client|http)-urls$|^cors$|^host-whitelist$/.test(key);
   const embedded = !isFrom(profile, '3.5') ? '' : isApart ? 'configJSON.' : 'Config.';
-  const path = section === undefined ? `configYAML.${embedded}${key}` : `securityConfig.${embedded}${section}.${key}`;
+  const path =
+    section === undefined
+      ? `configYAML.${embedded}${key}`
+      : `securityConfig.${embedded}${section}.${key}`;
   return `struct field ${path} of type ${LISTS.has(key) ? '[]string' : (OWN_TYPES[key] ?? GO_TYPES[kind])}`;
 }
 
 function textOf(field: Field, value: unknown): string {
   const { key, kind, profile } = field;
   const text = plainText(kind, value);
-  if (text === undefined) throw new ServerProblem('verify', mismatch(typeOf(value), goField(field)));
+  if (text === undefined)
+    throw new ServerProblem('verify', mismatch(typeOf(value), goField(field)));
   const problem = valueProblem(key, text, profile);
   if (problem === undefined) return text;
-  if (kind === 'urls' || kind === 'string') throw new ServerProblem('verify', `unexpected error setting up ${key}: ${problem}`);
+  if (kind === 'urls' || kind === 'string')
+    throw new ServerProblem('verify', `unexpected error setting up ${key}: ${problem}`);
   throw new ServerProblem(
     'verify',
-    kind === 'cluster-state' ? `unexpected clusterState ${goQuote(text)}` : mismatch(`number ${text}`, goField(field)),
+    kind === 'cluster-state'
+      ? `unexpected clusterState ${goQuote(text)}`
+      : mismatch(`number ${text}`, goField(field)),
   );
 }
 
@@ -143,7 +189,8 @@ function plainText(kind: FlagKind, value: unknown): string | undefined {
   switch (kind) {
     case 'bool':
       // etcd reads YAML 1.1, which has more words for them.
-      if (typeof value === 'string' && /^(?:y|yes|on|n|no|off)$/i.test(value)) return String(/^(?:y|on)/i.test(value));
+      if (typeof value === 'string' && /^(?:y|yes|on|n|no|off)$/i.test(value))
+        return String(/^(?:y|on)/i.test(value));
       return typeof value === 'boolean' ? String(value) : undefined;
     case 'uint':
     case 'int':

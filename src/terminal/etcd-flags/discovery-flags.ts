@@ -13,20 +13,27 @@ export interface Registry {
 }
 
 /** How a member finds the others, besides `--initial-cluster`. */
-export type Discovery = Registry | { readonly type: 'srv'; readonly domain: string; readonly service: string };
+export type Discovery =
+  | Registry
+  | { readonly type: 'srv'; readonly domain: string; readonly service: string };
 
 const OF_V2 = ['discovery', 'discovery-proxy'];
-const OF_V3 = ['token', 'endpoints', 'cert', 'key', 'cacert', 'user', 'password'].map((name) => `discovery-${name}`);
+const OF_V3 = ['token', 'endpoints', 'cert', 'key', 'cacert', 'user', 'password'].map(
+  (name) => `discovery-${name}`,
+);
 
 function problemOf(text: (name: string) => string, isNewer: boolean): string | undefined {
   const has = (name: string): boolean => text(name) !== '';
   if (isNewer && text('discovery-fallback') === 'proxy')
     return `v2 proxy is deprecated, and --discovery-fallback can't be configured as "proxy"`;
-  if (['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv'].filter(has).length > 1)
+  if (
+    ['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv'].filter(has).length > 1
+  )
     return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery"${isNewer ? ', "discovery-endpoints"' : ''} or "discovery-srv"`;
   if (OF_V2.some(has) && OF_V3.some(has))
     return `both v2 discovery settings (${OF_V2.join(', ')}) and v3 discovery settings (${OF_V3.join(', ')}) are set`;
-  if (has('discovery-token') !== has('discovery-endpoints')) return 'both --discovery-token and --discovery-endpoints must be set';
+  if (has('discovery-token') !== has('discovery-endpoints'))
+    return 'both --discovery-token and --discovery-endpoints must be set';
   if (has('discovery-endpoints') && text('discovery-endpoints').split(',').includes(''))
     return '--discovery-endpoints must not contain empty endpoints';
   return undefined;
@@ -40,7 +47,13 @@ export function discoveryOf(values: FlagValues, profile: string): Discovery | un
   if (problem !== undefined) throw new ServerProblem('verify', problem);
   const token = text('discovery') || text('discovery-token');
   const fallback = text('discovery-fallback') || (isNewer ? 'exit' : 'proxy');
-  if (token !== '') return { type: 'registry', token, endpoints: text('discovery-endpoints') || undefined, fallback };
+  if (token !== '')
+    return {
+      type: 'registry',
+      token,
+      endpoints: text('discovery-endpoints') || undefined,
+      fallback,
+    };
   const domain = text('discovery-srv');
   return domain === '' ? undefined : { type: 'srv', domain, service: text('discovery-srv-name') };
 }

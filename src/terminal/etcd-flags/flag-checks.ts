@@ -11,13 +11,24 @@ const CHECKPOINT = 'experimental-enable-lease-checkpoint';
 const PERSIST = 'experimental-enable-lease-checkpoint-persist';
 
 function checkTls(values: FlagValues): void {
-  const [min = '', max = '', ciphers = ''] = ['tls-min-version', 'tls-max-version', 'cipher-suites'].map((name) => values.get(name));
+  const [min = '', max = '', ciphers = ''] = [
+    'tls-min-version',
+    'tls-max-version',
+    'cipher-suites',
+  ].map((name) => values.get(name));
   const unknown = [min, max].find((version) => !['', 'TLS1.2', 'TLS1.3'].includes(version));
   if (unknown !== undefined)
-    throw new ServerProblem('verify', `unexpected TLS version ${goQuote(unknown)} (must be one of: TLS1.2, TLS1.3)`);
-  if (max !== '' && min > max) throw new ServerProblem('verify', `min version (${min}) is greater than max version (${max})`);
+    throw new ServerProblem(
+      'verify',
+      `unexpected TLS version ${goQuote(unknown)} (must be one of: TLS1.2, TLS1.3)`,
+    );
+  if (max !== '' && min > max)
+    throw new ServerProblem('verify', `min version (${min}) is greater than max version (${max})`);
   if (min === 'TLS1.3' && ciphers !== '')
-    throw new ServerProblem('verify', 'cipher suites cannot be configured when only TLS1.3 is enabled');
+    throw new ServerProblem(
+      'verify',
+      'cipher suites cannot be configured when only TLS1.3 is enabled',
+    );
 }
 
 function checkListeners(values: FlagValues, isNewer: boolean): void {
@@ -29,7 +40,10 @@ function checkListeners(values: FlagValues, isNewer: boolean): void {
   // 3.5 names flags that it does not have.
   const flag = isNewer ? '--listen-client' : '--client-listen';
   if (shared !== undefined)
-    throw new ServerProblem('fatal', `cannot bind both ${flag}-urls and ${flag}-http-urls on the same url ${shared}`);
+    throw new ServerProblem(
+      'fatal',
+      `cannot bind both ${flag}-urls and ${flag}-http-urls on the same url ${shared}`,
+    );
 }
 
 /**
@@ -41,7 +55,8 @@ export function checkFlags(values: FlagValues, profile: string): readonly string
   if (!isFrom(profile, '3.5')) return [];
   const isNewer = isFrom(profile, '3.6');
   const isOn = (name: string): boolean => isTrue(values.get(name) ?? '');
-  if (isOn(PERSIST) && !isOn(CHECKPOINT)) throw new ServerProblem('verify', `setting ${PERSIST} requires ${CHECKPOINT}`);
+  if (isOn(PERSIST) && !isOn(CHECKPOINT))
+    throw new ServerProblem('verify', `setting ${PERSIST} requires ${CHECKPOINT}`);
   const span = parseDuration(values.get('experimental-compact-hash-check-time') ?? '');
   if (span.type === 'ok' && span.nanos <= 0)
     throw new ServerProblem(

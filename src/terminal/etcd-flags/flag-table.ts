@@ -6,28 +6,64 @@
 import { isFrom } from '#base/etcd-version.ts';
 
 /** How Go's flag package and etcd's own flag types read a value. */
-export type FlagKind = 'string' | 'bool' | 'uint' | 'int' | 'duration' | 'urls' | 'cluster-state' | 'ignored';
+export type FlagKind =
+  | 'string'
+  | 'bool'
+  | 'uint'
+  | 'int'
+  | 'duration'
+  | 'urls'
+  | 'cluster-state'
+  | 'ignored';
 
-const kinds = (kind: FlagKind, names: string): readonly (readonly [string, FlagKind])[] => names.split(' ').map((name) => [name, kind]);
+const kinds = (kind: FlagKind, names: string): readonly (readonly [string, FlagKind])[] =>
+  names.split(' ').map((name) => [name, kind]);
 
 /** Flags that do here what they do in etcd. */
 const MEANT: ReadonlyMap<string, FlagKind> = new Map([
-  ...kinds('string', 'name data-dir initial-cluster initial-cluster-token auto-compaction-mode auto-compaction-retention config-file'),
-  ...kinds('urls', 'listen-peer-urls initial-advertise-peer-urls listen-client-urls advertise-client-urls'),
+  ...kinds(
+    'string',
+    'name data-dir initial-cluster initial-cluster-token auto-compaction-mode auto-compaction-retention config-file',
+  ),
+  ...kinds(
+    'urls',
+    'listen-peer-urls initial-advertise-peer-urls listen-client-urls advertise-client-urls',
+  ),
   ...kinds('cluster-state', 'initial-cluster-state'),
   ...kinds('bool', 'force-new-cluster pre-vote strict-reconfig-check enable-v2 version'),
-  ...kinds('bool', 'experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist experimental-initial-corrupt-check'),
+  ...kinds(
+    'bool',
+    'experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist experimental-initial-corrupt-check',
+  ),
   ...kinds('bool', 'experimental-stop-grpc-service-on-defrag'),
   ...kinds('bool', 'experimental-compact-hash-check-enabled'),
   ...kinds('duration', 'experimental-compact-hash-check-time'),
-  ...kinds('uint', 'heartbeat-interval election-timeout snapshot-count max-request-bytes max-txn-ops auth-token-ttl'),
+  ...kinds(
+    'uint',
+    'heartbeat-interval election-timeout snapshot-count max-request-bytes max-txn-ops auth-token-ttl',
+  ),
   ...kinds('uint', 'experimental-snapshot-catchup-entries'),
-  ...kinds('int', 'quota-backend-bytes backend-batch-limit experimental-compaction-batch-limit experimental-max-learners'),
-  ...kinds('duration', 'backend-batch-interval experimental-corrupt-check-time experimental-watch-progress-notify-interval'),
-  ...kinds('duration', 'experimental-compaction-sleep-interval experimental-warning-apply-duration'),
-  ...kinds('string', 'cert-file key-file trusted-ca-file peer-cert-file peer-key-file peer-trusted-ca-file'),
+  ...kinds(
+    'int',
+    'quota-backend-bytes backend-batch-limit experimental-compaction-batch-limit experimental-max-learners',
+  ),
+  ...kinds(
+    'duration',
+    'backend-batch-interval experimental-corrupt-check-time experimental-watch-progress-notify-interval',
+  ),
+  ...kinds(
+    'duration',
+    'experimental-compaction-sleep-interval experimental-warning-apply-duration',
+  ),
+  ...kinds(
+    'string',
+    'cert-file key-file trusted-ca-file peer-cert-file peer-key-file peer-trusted-ca-file',
+  ),
   ...kinds('bool', 'client-cert-auth auto-tls peer-client-cert-auth peer-auto-tls'),
-  ...kinds('string', 'discovery discovery-fallback discovery-srv discovery-srv-name log-level log-format log-outputs'),
+  ...kinds(
+    'string',
+    'discovery discovery-fallback discovery-srv discovery-srv-name log-level log-format log-outputs',
+  ),
   ...kinds('urls', 'listen-metrics-urls'),
 ]);
 
@@ -35,28 +71,52 @@ const MEANT: ReadonlyMap<string, FlagKind> = new Map([
 const IDLE: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('string', 'wal-dir cors host-whitelist cipher-suites auth-token discovery-proxy'),
   ...kinds('string', 'proxy logger log-package-levels log-rotation-config-json metrics'),
-  ...kinds('string', 'client-crl-file client-cert-allowed-hostname client-cert-file client-key-file'),
+  ...kinds(
+    'string',
+    'client-crl-file client-cert-allowed-hostname client-cert-file client-key-file',
+  ),
   ...kinds('string', 'peer-cert-allowed-cn peer-cert-allowed-hostname peer-crl-file'),
-  ...kinds('string', 'peer-client-cert-file peer-client-key-file tls-min-version tls-max-version experimental-enable-v2v3 v2-deprecation'),
+  ...kinds(
+    'string',
+    'peer-client-cert-file peer-client-key-file tls-min-version tls-max-version experimental-enable-v2v3 v2-deprecation',
+  ),
   ...kinds('string', 'backend-bbolt-freelist-type experimental-distributed-tracing-address'),
-  ...kinds('string', 'experimental-distributed-tracing-service-name experimental-distributed-tracing-instance-id'),
+  ...kinds(
+    'string',
+    'experimental-distributed-tracing-service-name experimental-distributed-tracing-instance-id',
+  ),
   ...kinds('urls', 'listen-client-http-urls'),
   ...kinds('bool', 'debug enable-pprof enable-log-rotation unsafe-no-fsync'),
-  ...kinds('bool', 'initial-election-tick-advance enable-grpc-gateway socket-reuse-port socket-reuse-address'),
-  ...kinds('bool', 'experimental-peer-skip-client-san-verification experimental-enable-distributed-tracing experimental-memory-mlock'),
+  ...kinds(
+    'bool',
+    'initial-election-tick-advance enable-grpc-gateway socket-reuse-port socket-reuse-address',
+  ),
+  ...kinds(
+    'bool',
+    'experimental-peer-skip-client-san-verification experimental-enable-distributed-tracing experimental-memory-mlock',
+  ),
   ...kinds('bool', 'experimental-txn-mode-write-with-shared-buffer'),
   ...kinds(
     'uint',
     'max-snapshots max-wals bcrypt-cost max-concurrent-streams proxy-failure-wait proxy-refresh-interval proxy-dial-timeout',
   ),
-  ...kinds('uint', 'proxy-write-timeout proxy-read-timeout self-signed-cert-validity experimental-bootstrap-defrag-threshold-megabytes'),
+  ...kinds(
+    'uint',
+    'proxy-write-timeout proxy-read-timeout self-signed-cert-validity experimental-bootstrap-defrag-threshold-megabytes',
+  ),
   ...kinds('int', 'experimental-distributed-tracing-sampling-rate'),
   ...kinds('duration', 'grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout'),
-  ...kinds('duration', 'experimental-warning-unary-request-duration warning-unary-request-duration experimental-downgrade-check-time'),
+  ...kinds(
+    'duration',
+    'experimental-warning-unary-request-duration warning-unary-request-duration experimental-downgrade-check-time',
+  ),
   ...kinds('duration', 'raft-read-timeout raft-write-timeout'),
   ...kinds('string', 'log-output experimental-backend-bbolt-freelist-type'),
   // Of etcd 0.4: still taken, and without reading a value from the next word.
-  ...kinds('ignored', 'cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer max-retry-attempts'),
+  ...kinds(
+    'ignored',
+    'cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer max-retry-attempts',
+  ),
   ...kinds('ignored', 'peer-heartbeat-interval peer-election-timeout retry-interval snapshot v vv'),
 ]);
 
@@ -81,7 +141,12 @@ export const RENAMED: readonly string[] = [
 ];
 
 /** Idle flags that not every release has. */
-const ONLY_34 = ['debug', 'log-output', 'log-package-levels', 'experimental-backend-bbolt-freelist-type'];
+const ONLY_34 = [
+  'debug',
+  'log-output',
+  'log-package-levels',
+  'experimental-backend-bbolt-freelist-type',
+];
 const FROM_35 = [
   'backend-bbolt-freelist-type client-cert-file client-key-file peer-client-cert-file peer-client-key-file self-signed-cert-validity',
   'enable-log-rotation log-rotation-config-json listen-client-http-urls raft-read-timeout raft-write-timeout v2-deprecation',
@@ -90,7 +155,11 @@ const FROM_35 = [
   'experimental-distributed-tracing-sampling-rate experimental-distributed-tracing-service-name experimental-downgrade-check-time',
   'experimental-memory-mlock experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer',
 ].flatMap((names) => names.split(' '));
-const FROM_36 = ['log-format', 'experimental-warning-unary-request-duration', 'warning-unary-request-duration'];
+const FROM_36 = [
+  'log-format',
+  'experimental-warning-unary-request-duration',
+  'warning-unary-request-duration',
+];
 
 /** Deviation: a flag with an effect is taken by both 3.4 and 3.5, so that scripts that depend on it go on working. */
 const without = (names: readonly string[]): ReadonlyMap<string, FlagKind> =>
@@ -113,8 +182,14 @@ const NEWER: ReadonlyMap<string, FlagKind> = new Map([
 ]);
 /** Flags of 3.6 that do not. */
 const NEWER_IDLE: ReadonlyMap<string, FlagKind> = new Map([
-  ...kinds('string', 'discovery-cert discovery-key discovery-cacert discovery-user discovery-password'),
-  ...kinds('duration', 'discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout'),
+  ...kinds(
+    'string',
+    'discovery-cert discovery-key discovery-cacert discovery-user discovery-password',
+  ),
+  ...kinds(
+    'duration',
+    'discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout',
+  ),
   ...kinds('bool', 'discovery-insecure-transport discovery-insecure-skip-tls-verify'),
 ]);
 
@@ -132,10 +207,12 @@ const flagsOf = (profile: string): ReadonlyMap<string, FlagKind> =>
   isFrom(profile, '3.6') ? LATEST : isFrom(profile, '3.5') ? OF_35 : OF_34;
 
 /** What a flag's value looks like; undefined for a name that this release of etcd does not know. */
-export const kindOf = (name: string, profile: string): FlagKind | undefined => flagsOf(profile).get(name);
+export const kindOf = (name: string, profile: string): FlagKind | undefined =>
+  flagsOf(profile).get(name);
 
 /** Whether a flag is accepted and changes nothing. */
-export const isIdle = (name: string): boolean => IDLE.has(name) || NEWER_IDLE.has(name) || IDLE.has(`experimental-${name}`);
+export const isIdle = (name: string): boolean =>
+  IDLE.has(name) || NEWER_IDLE.has(name) || IDLE.has(`experimental-${name}`);
 
 /** All that a release knows, meant ones first. */
 export const flagNames = (profile: string): readonly string[] => [...flagsOf(profile).keys()];

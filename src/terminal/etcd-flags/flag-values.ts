@@ -15,7 +15,10 @@ import { parseBool } from '#base/text/go-bool.ts';
 export type FlagValues = ReadonlyMap<string, string>;
 
 /** What was asked for. */
-export type Asked = { readonly type: 'help' } | { readonly type: 'version' } | { readonly type: 'start'; readonly values: FlagValues };
+export type Asked =
+  | { readonly type: 'help' }
+  | { readonly type: 'version' }
+  | { readonly type: 'start'; readonly values: FlagValues };
 
 /** A bool as Go reads it; the text was checked. */
 export const isTrue = (text: string): boolean => parseBool(text) === true;
@@ -24,7 +27,12 @@ export const isTrue = (text: string): boolean => parseBool(text) === true;
 function choiceProblem(name: string, text: string, profile: string): string | undefined {
   if (name === 'discovery-fallback' && text !== 'exit' && text !== 'proxy') return 'invalid value';
   if (name !== 'v2-deprecation') return undefined;
-  const stages = [isFrom(profile, '3.6') ? 'write-only-skip-check' : 'not-yet', 'write-only', 'write-only-drop-data', 'gone'];
+  const stages = [
+    isFrom(profile, '3.6') ? 'write-only-skip-check' : 'not-yet',
+    'write-only',
+    'write-only-drop-data',
+    'gone',
+  ];
   return stages.includes(text) ? undefined : `invalid value ${goQuote(text)}`;
 }
 
@@ -41,7 +49,9 @@ export function valueProblem(name: string, text: string, profile: string): strin
     case 'uint':
       return /^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? undefined : 'parse error';
     case 'int':
-      return /^[+-]?\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? undefined : 'parse error';
+      return /^[+-]?\d+$/.test(text) && Number.isSafeInteger(Number(text))
+        ? undefined
+        : 'parse error';
     case 'duration':
       return parseDuration(text).type === 'ok' ? undefined : 'parse error';
     case 'cluster-state':
@@ -64,16 +74,21 @@ export function readCommandLine(args: readonly string[], profile: string): Asked
     i++;
     if (word === '--') break;
     const [name = '', glued] = word.replace(/^--?/, '').split(/=(.*)/s);
-    if (name === '' || name.startsWith('-')) throw new ServerProblem('usage', `bad flag syntax: ${word}`);
+    if (name === '' || name.startsWith('-'))
+      throw new ServerProblem('usage', `bad flag syntax: ${word}`);
     if (name === 'h' || name === 'help') return { type: 'help' };
     const kind = kindOf(name, profile);
-    if (kind === undefined) throw new ServerProblem('usage', `flag provided but not defined: -${name}`);
+    if (kind === undefined)
+      throw new ServerProblem('usage', `flag provided but not defined: -${name}`);
     const value = glued ?? (kind === 'bool' || kind === 'ignored' ? 'true' : args[i++]);
     if (value === undefined) throw new ServerProblem('usage', `flag needs an argument: -${name}`);
     const problem = valueProblem(name, value, profile);
     if (problem !== undefined) {
       const what = kind === 'bool' ? 'invalid boolean value' : 'invalid value';
-      throw new ServerProblem('usage', `${what} ${goQuote(value)} for ${kind === 'bool' ? '' : 'flag '}-${name}: ${problem}`);
+      throw new ServerProblem(
+        'usage',
+        `${what} ${goQuote(value)} for ${kind === 'bool' ? '' : 'flag '}-${name}: ${problem}`,
+      );
     }
     values.set(name, value);
   }
@@ -83,7 +98,8 @@ export function readCommandLine(args: readonly string[], profile: string): Asked
 }
 
 /** The environment variable of a flag: `ETCD_INITIAL_CLUSTER`. */
-export const variableOf = (name: string): string => `ETCD_${name.toUpperCase().replaceAll('-', '_')}`;
+export const variableOf = (name: string): string =>
+  `ETCD_${name.toUpperCase().replaceAll('-', '_')}`;
 
 /** What the environment adds to a command line, and variables that no flag has. */
 export interface FromEnvironment {
@@ -96,7 +112,11 @@ export interface FromEnvironment {
  * is given too is refused, as etcd does not choose between them.
  * @throws ServerProblem
  */
-export function withEnvironment(values: FlagValues, env: Readonly<Record<string, string>>, profile: string): FromEnvironment {
+export function withEnvironment(
+  values: FlagValues,
+  env: Readonly<Record<string, string>>,
+  profile: string,
+): FromEnvironment {
   const all = new Map(values);
   const names = new Map(flagNames(profile).map((name) => [variableOf(name), name]));
   const unknown: string[] = [];
@@ -107,7 +127,11 @@ export function withEnvironment(values: FlagValues, env: Readonly<Record<string,
     if (name === undefined) unknown.push(`${variable}=${text}`);
     else {
       const problem = valueProblem(name, text, profile);
-      if (problem !== undefined) throw new ServerProblem('verify', `invalid value ${goQuote(text)} for ${variable}: ${problem}`);
+      if (problem !== undefined)
+        throw new ServerProblem(
+          'verify',
+          `invalid value ${goQuote(text)} for ${variable}: ${problem}`,
+        );
       all.set(name, text);
     }
   }

@@ -23,10 +23,16 @@ const GATES: ReadonlyMap<string, Gate> = new Map<string, Gate>([
   ['CompactHashCheck', { stage: 'alpha', flag: 'experimental-compact-hash-check-enabled' }],
   ['InitialCorruptCheck', { stage: 'alpha', flag: 'experimental-initial-corrupt-check' }],
   ['LeaseCheckpoint', { stage: 'alpha', flag: 'experimental-enable-lease-checkpoint' }],
-  ['LeaseCheckpointPersist', { stage: 'alpha', flag: 'experimental-enable-lease-checkpoint-persist' }],
+  [
+    'LeaseCheckpointPersist',
+    { stage: 'alpha', flag: 'experimental-enable-lease-checkpoint-persist' },
+  ],
   ['SetMemberLocalAddr', { stage: 'alpha', flag: 'set-member-local-addr' }],
   ['StopGRPCServiceOnDefrag', { stage: 'alpha', flag: 'experimental-stop-grpc-service-on-defrag' }],
-  ['TxnModeWriteWithSharedBuffer', { stage: 'beta', flag: 'experimental-txn-mode-write-with-shared-buffer' }],
+  [
+    'TxnModeWriteWithSharedBuffer',
+    { stage: 'beta', flag: 'experimental-txn-mode-write-with-shared-buffer' },
+  ],
 ]);
 const STAGES: ReadonlyMap<string, Gate['stage']> = new Map([
   ['AllAlpha', 'alpha'],
@@ -38,19 +44,29 @@ const UNARY = 'warning-unary-request-duration';
 /** etcd words these a little differently from flag to flag. */
 function deprecation(old: string, name: string): string {
   const v = /hash-check|tracing/.test(old) ? '' : 'v';
-  const instead = name.includes('tracing') ? `--${name}` : name === 'compaction-sleep-interval' ? `'${name}'` : `'--${name}'`;
+  const instead = name.includes('tracing')
+    ? `--${name}`
+    : name === 'compaction-sleep-interval'
+      ? `'${name}'`
+      : `'--${name}'`;
   return `--${old} is deprecated in ${v}3.6 and will be decommissioned in ${v}3.7. Use ${instead} instead.`;
 }
 
 /** Values by the names of 3.5, and what etcd warns of. @throws ServerProblem */
-export function fromNewer(given: FlagValues): { readonly values: FlagValues; readonly warnings: readonly string[] } {
+export function fromNewer(given: FlagValues): {
+  readonly values: FlagValues;
+  readonly warnings: readonly string[];
+} {
   const values = new Map(given);
   const warnings: string[] = [];
   for (const name of RENAMED) {
     const old = `experimental-${name}`;
     const value = values.get(name);
     if (value !== undefined && values.has(old))
-      throw new ServerProblem('verify', `cannot set --${old} and --${name} at the same time, please use --${name} only`);
+      throw new ServerProblem(
+        'verify',
+        `cannot set --${old} and --${name} at the same time, please use --${name} only`,
+      );
     if (values.has(old) && !SILENT.has(name)) warnings.push(deprecation(old, name));
     if (value === undefined) continue;
     values.delete(name);
@@ -58,22 +74,31 @@ export function fromNewer(given: FlagValues): { readonly values: FlagValues; rea
   }
   if (given.has(`experimental-${UNARY}`)) {
     if (given.has(UNARY))
-      throw new ServerProblem('verify', `both --experimental-${UNARY} and --${UNARY} flags are set. Use only --${UNARY}`);
-    warnings.push(`--experimental-${UNARY} is deprecated, and will be decommissioned in v3.7. Use --${UNARY} instead.`);
+      throw new ServerProblem(
+        'verify',
+        `both --experimental-${UNARY} and --${UNARY} flags are set. Use only --${UNARY}`,
+      );
+    warnings.push(
+      `--experimental-${UNARY} is deprecated, and will be decommissioned in v3.7. Use --${UNARY} instead.`,
+    );
   }
   const learners = values.get('max-learners');
   if (learners !== undefined) values.set('experimental-max-learners', learners);
   values.delete('max-learners');
   openGates(values, warnings);
-  if (given.has('max-snapshots')) warnings.push('--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.');
+  if (given.has('max-snapshots'))
+    warnings.push('--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.');
   if (given.has('v2-deprecation'))
-    warnings.push('--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.');
+    warnings.push(
+      '--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.',
+    );
   return { values, warnings };
 }
 
 function openGates(values: Map<string, string>, warnings: string[]): void {
   for (const [gate, { flag }] of GATES)
-    if (values.has(flag) && /hash-check|txn-mode/.test(flag)) warnings.push(deprecation(flag, `feature-gates=${gate}=true`));
+    if (values.has(flag) && /hash-check|txn-mode/.test(flag))
+      warnings.push(deprecation(flag, `feature-gates=${gate}=true`));
   for (const [gate, isOn] of readGates(values.get('feature-gates') ?? '')) {
     const flag = GATES.get(gate)?.flag;
     if (flag === undefined) continue;
@@ -88,13 +113,19 @@ function openGates(values: Map<string, string>, warnings: string[]): void {
   values.delete('feature-gates');
   const isOn = (name: string): boolean => isTrue(values.get(GATES.get(name)?.flag ?? '') ?? '');
   if (isOn('LeaseCheckpointPersist') && !isOn('LeaseCheckpoint'))
-    throw new ServerProblem('verify', 'enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint');
+    throw new ServerProblem(
+      'verify',
+      'enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint',
+    );
 }
 
 /** `A=true,B=false`; a whole stage sets those that are not named. @throws ServerProblem */
 function readGates(text: string): ReadonlyMap<string, boolean> {
   const refuse = (why: string): never => {
-    throw new ServerProblem('usage', `invalid value ${goQuote(text)} for flag -feature-gates: ${why}`);
+    throw new ServerProblem(
+      'usage',
+      `invalid value ${goQuote(text)} for flag -feature-gates: ${why}`,
+    );
   };
   const named = new Map<string, boolean>();
   const stages = new Map<Gate['stage'], boolean>();
@@ -105,7 +136,9 @@ function readGates(text: string): ReadonlyMap<string, boolean> {
     if (stage === undefined && !GATES.has(name)) refuse(`unrecognized feature gate: ${name}`);
     if (value === undefined) return refuse(`missing bool value for ${name}`);
     if (parseBool(value) === undefined)
-      refuse(`invalid value of ${name}=${value}, err: strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`);
+      refuse(
+        `invalid value of ${name}=${value}, err: strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`,
+      );
     if (stage === undefined) named.set(name, isTrue(value));
     else stages.set(stage, isTrue(value));
   }

@@ -47,7 +47,8 @@ const SAID: Readonly<Record<string, string>> = {
   'snapshot-count': 'changes until the log is shortened behind a snapshot, default 100000',
   'quota-backend-bytes': 'size of the database at which the NOSPACE alarm is raised, default 2 GiB',
   'auto-compaction-mode': "'periodic' or 'revision'",
-  'auto-compaction-retention': 'how much history is kept: hours or a time, or revisions; 0 keeps all',
+  'auto-compaction-retention':
+    'how much history is kept: hours or a time, or revisions; 0 keeps all',
   'log-outputs': 'where the log goes: stderr, stdout or files, with commas between them',
   'enable-v2': 'serve the v2 API too',
   'pre-vote': 'ask whether an election could be won before beginning it',
@@ -55,7 +56,8 @@ const SAID: Readonly<Record<string, string>> = {
   'max-request-bytes': 'longest request, default 1.5 MiB',
   'strict-reconfig-check': 'refuse changes of members that would lose quorum, default true',
   'experimental-stop-grpc-service-on-defrag': 'logs that it does not serve while it defragments',
-  'feature-gates': 'A=true,B=false: CompactHashCheck, InitialCorruptCheck, LeaseCheckpoint, LeaseCheckpointPersist …',
+  'feature-gates':
+    'A=true,B=false: CompactHashCheck, InitialCorruptCheck, LeaseCheckpoint, LeaseCheckpointPersist …',
   'auth-token-ttl': 'seconds that a token of a user holds, default 300',
 };
 
@@ -64,7 +66,10 @@ export function flagList(profile: string): string {
   const line = (name: string): string => {
     const kind = kindOf(name, profile) ?? 'string';
     const head = `  --${name}${PLACES[kind] === '' ? '' : ` ${PLACES[kind]}`}`;
-    const said = name === 'snapshot-count' && isFrom(profile, '3.6') ? SAID[name]?.replace('100000', '10000') : SAID[name];
+    const said =
+      name === 'snapshot-count' && isFrom(profile, '3.6')
+        ? SAID[name]?.replace('100000', '10000')
+        : SAID[name];
     return said === undefined ? head : `${head}\n      ${said}`;
   };
   const names = flagNames(profile).filter((name) => name !== 'version' && name !== 'config-file');

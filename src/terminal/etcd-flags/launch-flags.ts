@@ -3,7 +3,12 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
-import type { LaunchFlags, LaunchMember, LaunchServerSettings, LaunchSettings } from '#terminal/launch.ts';
+import type {
+  LaunchFlags,
+  LaunchMember,
+  LaunchServerSettings,
+  LaunchSettings,
+} from '#terminal/launch.ts';
 import { urlProblem } from '#base/text/member-urls.ts';
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
@@ -27,7 +32,10 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   const listenClientUrls = urlsOf(values, 'listen-client-urls') ?? CLIENT_URLS;
   for (const url of [...listenPeerUrls, ...listenClientUrls]) checkBinding(url);
   if (values.has('listen-client-urls') && !values.has('advertise-client-urls'))
-    throw new ServerProblem('verify', '--advertise-client-urls is required when --listen-client-urls is set explicitly');
+    throw new ServerProblem(
+      'verify',
+      '--advertise-client-urls is required when --listen-client-urls is set explicitly',
+    );
   const cluster = given(values, 'initial-cluster');
   const token = given(values, 'initial-cluster-token');
   const state = given(values, 'initial-cluster-state');
@@ -50,7 +58,8 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
 }
 
 /** An empty value is the default. */
-const given = (values: FlagValues, name: string): string | undefined => values.get(name) || undefined;
+const given = (values: FlagValues, name: string): string | undefined =>
+  values.get(name) || undefined;
 
 const urlsOf = (values: FlagValues, name: string): readonly string[] | undefined =>
   given(values, name)
@@ -58,13 +67,21 @@ const urlsOf = (values: FlagValues, name: string): readonly string[] | undefined
     .map((url) => url.trim());
 
 /** Members are started at home: a name there stays as it was written. */
-const directory = (dir: string, cwd: string): string => (cwd === HOME ? dir : resolvePath(dir, cwd));
+const directory = (dir: string, cwd: string): string =>
+  cwd === HOME ? dir : resolvePath(dir, cwd);
 
 /** etcd listens on addresses, not on names. */
 function checkBinding(url: string): void {
   const match = /^https?:\/\/(\[[0-9a-fA-F:]+\]|[^:/]*):\d+$/.exec(url);
   const host = match?.[1];
-  if (host === undefined || host === '' || host === 'localhost' || host.startsWith('[') || /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host)) return;
+  if (
+    host === undefined ||
+    host === '' ||
+    host === 'localhost' ||
+    host.startsWith('[') ||
+    /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host)
+  )
+    return;
   throw new ServerProblem('verify', `expected IP in URL for binding (${url})`);
 }
 
@@ -74,7 +91,8 @@ function initialCluster(text: string): readonly LaunchMember[] {
   for (const pair of text.split(',').filter((part) => part !== '')) {
     const [name = '', url = ''] = pair.trim().split(/=(.*)/s);
     const problem = urlProblem([url]);
-    if (problem !== undefined) throw new ServerProblem('fatal', `error setting up initial cluster: ${problem}`);
+    if (problem !== undefined)
+      throw new ServerProblem('fatal', `error setting up initial cluster: ${problem}`);
     urls.set(name, [...(urls.get(name) ?? []), url]);
   }
   return Array.from(urls, ([name, peerUrls]) => ({ name, peerUrls }));
@@ -84,8 +102,10 @@ function initialCluster(text: string): readonly LaunchMember[] {
 function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>): LaunchSettings {
   const heartbeat = number(values, 'heartbeat-interval');
   const election = number(values, 'election-timeout');
-  if (heartbeat === 0) throw new ServerProblem('verify', '--heartbeat-interval must be >0 (set to 0ms)');
-  if (election === 0) throw new ServerProblem('verify', '--election-timeout must be >0 (set to 0ms)');
+  if (heartbeat === 0)
+    throw new ServerProblem('verify', '--heartbeat-interval must be >0 (set to 0ms)');
+  if (election === 0)
+    throw new ServerProblem('verify', '--election-timeout must be >0 (set to 0ms)');
   if (election !== undefined && heartbeat !== undefined && election < 5 * heartbeat)
     throw new ServerProblem(
       'verify',
@@ -126,7 +146,8 @@ function serverSettings(values: FlagValues): LaunchServerSettings {
     skipV2Check: given(values, 'v2-deprecation') === 'write-only-skip-check' || undefined,
     compactHashCheck: bool(values, 'experimental-compact-hash-check-enabled'),
     compactHashCheckMicros: micros(values, 'experimental-compact-hash-check-time') || undefined,
-    watchProgressNotifyMicros: micros(values, 'experimental-watch-progress-notify-interval') || undefined,
+    watchProgressNotifyMicros:
+      micros(values, 'experimental-watch-progress-notify-interval') || undefined,
     compactionBatchLimit: number(values, 'experimental-compaction-batch-limit') || undefined,
     compactionSleepMicros: micros(values, 'experimental-compaction-sleep-interval') || undefined,
     warningApplyMicros: micros(values, 'experimental-warning-apply-duration'),
@@ -141,14 +162,16 @@ function serverSettings(values: FlagValues): LaunchServerSettings {
 function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompaction'] {
   const mode = given(values, 'auto-compaction-mode') ?? 'periodic';
   const text = given(values, 'auto-compaction-retention');
-  if (mode !== 'periodic' && mode !== 'revision') throw new ServerProblem('verify', `unknown auto-compaction-mode ${goQuote(mode)}`);
+  if (mode !== 'periodic' && mode !== 'revision')
+    throw new ServerProblem('verify', `unknown auto-compaction-mode ${goQuote(mode)}`);
   if (text === undefined) return undefined;
   const count = /^\d+$/.test(text) ? Number(text) : undefined;
   if (count === 0) return { mode: 'off' };
   if (count !== undefined && mode === 'revision') return { mode, retentionRevisions: count };
   if (count !== undefined) return { mode: 'periodic', retentionMicros: count * HOUR_MICROS };
   const span = parseDuration(text);
-  if (span.type === 'error') throw new ServerProblem('fatal', `error parsing CompactionRetention: ${span.message}`);
+  if (span.type === 'error')
+    throw new ServerProblem('fatal', `error parsing CompactionRetention: ${span.message}`);
   if (span.nanos <= 0) return { mode: 'off' };
   return mode === 'revision'
     ? { mode, retentionRevisions: span.nanos } // etcd takes the span's nanoseconds for revisions

@@ -4,7 +4,12 @@ import type { LaunchFlags } from '#terminal/launch.ts';
 import { readConfigFile } from '#terminal/etcd-flags/config-file.ts';
 import type { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { isIdle } from '#terminal/etcd-flags/flag-table.ts';
-import { readCommandLine, variableOf, withEnvironment, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
+import {
+  readCommandLine,
+  variableOf,
+  withEnvironment,
+  type FlagValues,
+} from '#terminal/etcd-flags/flag-values.ts';
 import { fromNewer } from '#terminal/etcd-flags/flags-3.6.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -33,11 +38,17 @@ export interface LogStyle {
 function styleOf(values: FlagValues, cwd: string): LogStyle {
   const outputOf = (name: string): string => {
     if (/^(?:\/dev\/)?stdout$/.test(name)) return 'stdout';
-    return /^(?:|default|systemd\/journal|(?:\/dev\/)?stderr)$/.test(name) ? 'stderr' : resolvePath(name, cwd);
+    return /^(?:|default|systemd\/journal|(?:\/dev\/)?stderr)$/.test(name)
+      ? 'stderr'
+      : resolvePath(name, cwd);
   };
   const outputs = new Set((values.get('log-outputs') ?? '').split(',').map(outputOf));
   outputs.delete('/dev/null');
-  return { level: values.get('log-level'), format: values.get('log-format'), outputs: [...outputs] };
+  return {
+    level: values.get('log-level'),
+    format: values.get('log-format'),
+    outputs: [...outputs],
+  };
 }
 
 /** What a host is asked to run: a member, or the end of an attempt. */
@@ -49,7 +60,11 @@ export interface ServerStart {
   /** The playground's own remarks, for stderr. */
   readonly notes: readonly string[];
   readonly outcome:
-    | { readonly type: 'launch'; readonly flags: LaunchFlags; readonly discovery: Discovery | undefined }
+    | {
+        readonly type: 'launch';
+        readonly flags: LaunchFlags;
+        readonly discovery: Discovery | undefined;
+      }
     | { readonly type: 'problem'; readonly problem: ServerProblem };
 }
 
@@ -67,13 +82,29 @@ interface Place {
 }
 
 /** Values by the names that a launch knows. @throws ServerProblem */
-function knownValues(given: FlagValues, profile: string): { readonly values: FlagValues; readonly lines: readonly ServerLine[] } {
-  const { values, warnings } = isFrom(profile, '3.6') ? fromNewer(given) : { values: given, warnings: [] };
-  return { values, lines: [...warnings, ...checkFlags(values, profile)].map((message) => ({ level: 'warn', message, fields: {} })) };
+function knownValues(
+  given: FlagValues,
+  profile: string,
+): { readonly values: FlagValues; readonly lines: readonly ServerLine[] } {
+  const { values, warnings } = isFrom(profile, '3.6')
+    ? fromNewer(given)
+    : { values: given, warnings: [] };
+  return {
+    values,
+    lines: [...warnings, ...checkFlags(values, profile)].map((message) => ({
+      level: 'warn',
+      message,
+      fields: {},
+    })),
+  };
 }
 
 /** Reads a command line and the environment. @throws ServerProblem */
-export function prepare(args: readonly string[], env: Readonly<Record<string, string>>, { cwd, profile }: Place): Preparation {
+export function prepare(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  { cwd, profile }: Place,
+): Preparation {
   const asked = readCommandLine(args, profile);
   if (asked.type !== 'start') return asked;
   const path = asked.values.get('config-file') ?? env['ETCD_CONFIG_FILE'] ?? '';
@@ -96,14 +127,24 @@ export function prepare(args: readonly string[], env: Readonly<Record<string, st
 }
 
 /** @throws ServerProblem */
-function startWith(values: FlagValues, { cwd, profile }: Place, lines: readonly ServerLine[], notes: readonly string[]): ServerStart {
+function startWith(
+  values: FlagValues,
+  { cwd, profile }: Place,
+  lines: readonly ServerLine[],
+  notes: readonly string[],
+): ServerStart {
   const known = knownValues(values, profile);
   const flags = launchFlags(known.values, cwd);
   return {
     lines: [...lines, ...known.lines],
     style: styleOf(values, cwd),
     given: [...values.keys()],
-    notes: [...idleNotes(values), ...toleratedErrors(values, flags, profile).map(toleratedNote), ...forwardedNotes(flags), ...notes],
+    notes: [
+      ...idleNotes(values),
+      ...toleratedErrors(values, flags, profile).map(toleratedNote),
+      ...forwardedNotes(flags),
+      ...notes,
+    ],
     outcome: { type: 'launch', flags, discovery: discoveryOf(known.values, profile) },
   };
 }
@@ -111,7 +152,8 @@ function startWith(values: FlagValues, { cwd, profile }: Place, lines: readonly 
 /** Says that a configuration file takes the place of everything else. */
 export const loadingLine = (path: string): ServerLine => ({
   level: 'info',
-  message: 'loaded server configuration, other configuration command line flags and environment variables will be ignored if provided',
+  message:
+    'loaded server configuration, other configuration command line flags and environment variables will be ignored if provided',
   fields: { path },
 });
 
@@ -120,14 +162,26 @@ export function startFromFile(path: string, file: Bytes, { cwd, profile }: Place
   const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile);
   const notes = tolerated.map(toleratedNote);
   if (misplaced.length > 0)
-    notes.push(`etcd itself reads ${misplaced.join(', ')} only in client-transport-security or peer-transport-security\n`);
-  if (values.size + unknown.length === 0) notes.push(`${path} is empty: every setting has its default\n`);
-  if (unknown.length > 0) notes.push(`etcd knows no ${unknown.slice(0, 10).join(', ')} in a configuration file and passes over it\n`);
+    notes.push(
+      `etcd itself reads ${misplaced.join(', ')} only in client-transport-security or peer-transport-security\n`,
+    );
+  if (values.size + unknown.length === 0)
+    notes.push(`${path} is empty: every setting has its default\n`);
+  if (unknown.length > 0)
+    notes.push(
+      `etcd knows no ${unknown.slice(0, 10).join(', ')} in a configuration file and passes over it\n`,
+    );
   return startWith(values, { cwd, profile }, [loadingLine(path)], notes);
 }
 
 /** Flags that are accepted and change nothing. */
 function idleNotes(values: FlagValues): string[] {
-  const idle = Array.from(values.keys()).filter((name) => isIdle(name) && values.get(name) !== 'write-only-skip-check');
-  return idle.length === 0 ? [] : [`${idle.map((name) => `--${name}`).join(', ')}: accepted, but not simulated: nothing changes\n`];
+  const idle = Array.from(values.keys()).filter(
+    (name) => isIdle(name) && values.get(name) !== 'write-only-skip-check',
+  );
+  return idle.length === 0
+    ? []
+    : [
+        `${idle.map((name) => `--${name}`).join(', ')}: accepted, but not simulated: nothing changes\n`,
+      ];
 }

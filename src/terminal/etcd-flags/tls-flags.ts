@@ -12,7 +12,13 @@ export const TLS_SECTIONS: ReadonlyMap<string, string> = new Map([
   ['client-transport-security', ''],
   ['peer-transport-security', 'peer-'],
 ]);
-export const TLS_KEYS: readonly string[] = ['cert-file', 'key-file', 'trusted-ca-file', 'client-cert-auth', 'auto-tls'];
+export const TLS_KEYS: readonly string[] = [
+  'cert-file',
+  'key-file',
+  'trusted-ca-file',
+  'client-cert-auth',
+  'auto-tls',
+];
 
 type TlsSettings = Pick<
   LaunchServerSettings,
@@ -31,12 +37,16 @@ type TlsSettings = Pick<
 type Unset<T> = { readonly [K in keyof T]: T[K] | undefined };
 
 /** @param path how a file is named by whoever starts members from another folder */
-export function tlsSettings(values: FlagValues, path: (file: string) => string): Unset<TlsSettings> {
+export function tlsSettings(
+  values: FlagValues,
+  path: (file: string) => string,
+): Unset<TlsSettings> {
   const file = (name: string): string | undefined => {
     const text = values.get(name) ?? '';
     return text === '' ? undefined : path(text);
   };
-  const isOn = (name: string): true | undefined => (isTrue(values.get(name) ?? '') ? true : undefined);
+  const isOn = (name: string): true | undefined =>
+    isTrue(values.get(name) ?? '') ? true : undefined;
   return {
     certFile: file('cert-file'),
     keyFile: file('key-file'),
@@ -52,12 +62,32 @@ export function tlsSettings(values: FlagValues, path: (file: string) => string):
 }
 
 /** A port can only speak TLS with a certificate. @throws ServerProblem */
-export function refuseBareHttps(settings: Unset<TlsSettings>, peerUrls: readonly string[], clientUrls: readonly string[]): void {
+export function refuseBareHttps(
+  settings: Unset<TlsSettings>,
+  peerUrls: readonly string[],
+  clientUrls: readonly string[],
+): void {
   const isHttps = (url: string): boolean => url.startsWith('https://');
   const peer = peerUrls.find(isHttps);
-  if (peer !== undefined && settings.peerCertFile === undefined && settings.peerKeyFile === undefined && settings.peerAutoTls !== true)
-    throw new ServerProblem('fatal', `cannot listen on TLS for ${peer.slice('https://'.length)}: KeyFile and CertFile are not presented`);
+  if (
+    peer !== undefined &&
+    settings.peerCertFile === undefined &&
+    settings.peerKeyFile === undefined &&
+    settings.peerAutoTls !== true
+  )
+    throw new ServerProblem(
+      'fatal',
+      `cannot listen on TLS for ${peer.slice('https://'.length)}: KeyFile and CertFile are not presented`,
+    );
   const client = clientUrls.find(isHttps);
-  if (client !== undefined && settings.certFile === undefined && settings.keyFile === undefined && settings.autoTls !== true)
-    throw new ServerProblem('fatal', `TLS key/cert (--cert-file, --key-file) must be provided for client url ${client} with HTTPS scheme`);
+  if (
+    client !== undefined &&
+    settings.certFile === undefined &&
+    settings.keyFile === undefined &&
+    settings.autoTls !== true
+  )
+    throw new ServerProblem(
+      'fatal',
+      `TLS key/cert (--cert-file, --key-file) must be provided for client url ${client} with HTTPS scheme`,
+    );
 }

@@ -11,20 +11,29 @@ import { endpointOf } from '#base/text/member-urls.ts';
 
 const LEVELS = /^(?:|debug|info|warn|warning|error|dpanic|panic|fatal)$/i;
 
-export const toleratedNote = (error: string): string => `etcd itself would not start (${error}); this member does\n`;
+export const toleratedNote = (error: string): string =>
+  `etcd itself would not start (${error}); this member does\n`;
 
 /** Host and port as a listener tells them. */
 export const addressOf = (url: string): string => endpointOf(url).replace('localhost', '127.0.0.1');
 
 /** Ports of clients, peers and metrics cannot be the same. */
-function sharedAddress({ listenPeerUrls = [], listenClientUrls = [], settings }: LaunchFlags): string | undefined {
+function sharedAddress({
+  listenPeerUrls = [],
+  listenClientUrls = [],
+  settings,
+}: LaunchFlags): string | undefined {
   const kinds = [listenPeerUrls, listenClientUrls, settings?.metricsUrls?.split(',') ?? []];
   const addresses = kinds.flatMap((urls) => [...new Set(urls.map(addressOf))]);
   return addresses.find((address, i) => addresses.indexOf(address) < i);
 }
 
 /** etcd's errors for them. */
-export function toleratedErrors(values: FlagValues, flags: LaunchFlags, profile: string): readonly string[] {
+export function toleratedErrors(
+  values: FlagValues,
+  flags: LaunchFlags,
+  profile: string,
+): readonly string[] {
   const text = (name: string): string => values.get(name) ?? '';
   const outputs = text('log-outputs').split(',');
   const files = outputs.filter((output) => !['', 'default', 'stdout', 'stderr'].includes(output));
@@ -35,8 +44,14 @@ export function toleratedErrors(values: FlagValues, flags: LaunchFlags, profile:
   const stage = text('v2-deprecation');
   const checks: readonly (readonly [isWrong: boolean, error: string])[] = [
     [!LEVELS.test(text('log-level')), `unrecognized level: ${goQuote(text('log-level'))}`],
-    [text('logger') === 'capnslog' && isFrom(profile, '3.5'), '--logger=capnslog is removed in v3.5'],
-    [outputs.length > 1 && outputs.includes('default'), 'multi logoutput for "default" is not supported yet'],
+    [
+      text('logger') === 'capnslog' && isFrom(profile, '3.5'),
+      '--logger=capnslog is removed in v3.5',
+    ],
+    [
+      outputs.length > 1 && outputs.includes('default'),
+      'multi logoutput for "default" is not supported yet',
+    ],
     [
       isTrue(text('enable-log-rotation')) && files.length !== 1,
       '--log-outputs requires a single file path when --log-rotate-config-json is defined',
@@ -44,15 +59,27 @@ export function toleratedErrors(values: FlagValues, flags: LaunchFlags, profile:
     [!/^(?:$|simple|jwt,)/.test(text('auth-token')), 'auth: invalid auth options'],
     [cipher !== undefined, `unexpected TLS cipher suite ${goQuote(cipher ?? '')}`],
     [shared !== undefined, `listen tcp ${shared ?? ''}: bind: address already in use`],
-    [isTrue(text('enable-v2')) && stage !== '' && stage !== 'not-yet', `--enable-v2 and --v2-deprecation=${stage} are mutually exclusive`],
+    [
+      isTrue(text('enable-v2')) && stage !== '' && stage !== 'not-yet',
+      `--enable-v2 and --v2-deprecation=${stage} are mutually exclusive`,
+    ],
     [values.get('name') === '', `couldn't find local name "" in the initial cluster configuration`],
   ];
   return checks.flatMap(([isWrong, error]) => (isWrong ? [error] : []));
 }
 
 /** At a first start, `--initial-cluster` follows the advertised URLs only if the member has a name of its own. */
-export function defaultClusterError({ name, initialCluster, peerUrls = [] }: LaunchFlags): string | undefined {
-  if (name !== 'default' || initialCluster !== undefined || peerUrls.every((url) => addressOf(url) === '127.0.0.1:2380')) return undefined;
+export function defaultClusterError({
+  name,
+  initialCluster,
+  peerUrls = [],
+}: LaunchFlags): string | undefined {
+  if (
+    name !== 'default' ||
+    initialCluster !== undefined ||
+    peerUrls.every((url) => addressOf(url) === '127.0.0.1:2380')
+  )
+    return undefined;
   return `--initial-cluster has default=http://localhost:2380 but missing from --initial-advertise-peer-urls=${peerUrls.join(',')}`;
 }
 
@@ -67,5 +94,8 @@ export function forwardedNotes({
   const ports = new Set([...listenPeerUrls, ...listenClientUrls].map(portOf));
   return [...peerUrls, ...clientUrls]
     .filter((url) => !ports.has(portOf(url)))
-    .map((url) => `${url} is advertised, but no --listen-… flag has its port: etcd itself would not answer there; this member does\n`);
+    .map(
+      (url) =>
+        `${url} is advertised, but no --listen-… flag has its port: etcd itself would not answer there; this member does\n`,
+    );
 }

@@ -17,8 +17,24 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import type { V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
-import { endpointsLine, failureText, newClient, send, type Client, type V2Request, type V2Response } from '#terminal/etcdctl-v2/client.ts';
-import { fieldOf, goStrings, itemsOf, jsonError, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
+import {
+  endpointsLine,
+  failureText,
+  newClient,
+  send,
+  type Client,
+  type V2Request,
+  type V2Response,
+} from '#terminal/etcdctl-v2/client.ts';
+import {
+  fieldOf,
+  goStrings,
+  itemsOf,
+  jsonError,
+  parseJson,
+  textOf,
+  type JsonValue,
+} from '#terminal/etcdctl-v2/json.ts';
 
 /** A client for `/v2/auth`; with --debug the endpoints are told twice, as the real one does. */
 function* authClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
@@ -28,18 +44,32 @@ function* authClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult>
 }
 
 type Asked =
-  | { readonly ok: true; readonly client: Client; readonly json: JsonValue; readonly response: V2Response }
+  | {
+      readonly ok: true;
+      readonly client: Client;
+      readonly json: JsonValue;
+      readonly response: V2Response;
+    }
   | { readonly ok: false; readonly text: string; readonly client: Client };
 
 /** Asks `/v2/auth/…`. An answer other than 200 and 201 is an error in the member's words. */
-function* tryAsk(ctx: ScriptContext, client: Client, request: V2Request): Generator<IoRequest, Asked, IoResult> {
+function* tryAsk(
+  ctx: ScriptContext,
+  client: Client,
+  request: V2Request,
+): Generator<IoRequest, Asked, IoResult> {
   const result = yield* send(ctx, client, request);
   if (!result.ok) return { ok: false, text: failureText(result.failure), client: result.client };
   const { response } = result;
   const text = fromUtf8(response.body);
   const json = parseJson(text);
-  if (response.status === 200 || response.status === 201) return { ok: true, client: result.client, json, response };
-  return { ok: false, text: json === undefined ? jsonError(text) : textOf(fieldOf(json, 'message')), client: result.client };
+  if (response.status === 200 || response.status === 201)
+    return { ok: true, client: result.client, json, response };
+  return {
+    ok: false,
+    text: json === undefined ? jsonError(text) : textOf(fieldOf(json, 'message')),
+    client: result.client,
+  };
 }
 
 /** The same; an error ends the command. */
@@ -53,7 +83,12 @@ function* ask(
 }
 
 const get = (target: string): V2Request => ({ method: 'GET', target });
-const put = (target: string, body: string): V2Request => ({ method: 'PUT', target, contentType: 'application/json', body });
+const put = (target: string, body: string): V2Request => ({
+  method: 'PUT',
+  target,
+  contentType: 'application/json',
+  body,
+});
 const userPath = (name: string): string => `/v2/auth/users/${encodeUriBytes(name)}`;
 const rolePath = (name: string): string => `/v2/auth/roles/${encodeUriBytes(name)}`;
 
@@ -71,7 +106,8 @@ function* userList(ctx: ScriptContext): Script {
   noArguments(ctx);
   const client = yield* authClient(ctx);
   const { json } = yield* ask(ctx, client, get('/v2/auth/users'));
-  for (const user of itemsOf(fieldOf(json, 'users'))) ctx.stdout(`${textOf(fieldOf(user, 'user'))}\n`);
+  for (const user of itemsOf(fieldOf(json, 'users')))
+    ctx.stdout(`${textOf(fieldOf(user, 'user'))}\n`);
   return exit();
 }
 
@@ -82,7 +118,11 @@ function* userAdd(ctx: ScriptContext): Script {
   const name = colon < 0 ? argument : argument.slice(0, colon);
   const password = colon < 0 ? yield* readHidden(ctx, 'New password: ') : argument.slice(colon + 1);
   const secret = password === '' ? '' : `"password":${goJsonString(password)},`;
-  yield* ask(ctx, client, put(userPath(name), `{"user":${goJsonString(name)},${secret}"roles":null}`));
+  yield* ask(
+    ctx,
+    client,
+    put(userPath(name), `{"user":${goJsonString(name)},${secret}"roles":null}`),
+  );
   ctx.stdout(`User ${name} created\n`);
   return exit();
 }
@@ -92,7 +132,9 @@ function* userGet(ctx: ScriptContext): Script {
   const client = yield* authClient(ctx);
   const { json } = yield* ask(ctx, client, get(userPath(name)));
   const roles = itemsOf(fieldOf(json, 'roles')).map((r) => textOf(fieldOf(r, 'role')));
-  ctx.stdout(`User: ${textOf(fieldOf(json, 'user'))}\nRoles: ${roles.map((r) => ` ${r}`).join('')}\n`);
+  ctx.stdout(
+    `User: ${textOf(fieldOf(json, 'user'))}\nRoles: ${roles.map((r) => ` ${r}`).join('')}\n`,
+  );
   return exit();
 }
 
@@ -108,7 +150,14 @@ function* userPasswd(ctx: ScriptContext): Script {
   const name = userName(ctx);
   const client = yield* authClient(ctx);
   const password = yield* readHidden(ctx, 'New password: ');
-  yield* ask(ctx, client, put(userPath(name), `{"user":${goJsonString(name)},"password":${goJsonString(password)},"roles":null}`));
+  yield* ask(
+    ctx,
+    client,
+    put(
+      userPath(name),
+      `{"user":${goJsonString(name)},"password":${goJsonString(password)},"roles":null}`,
+    ),
+  );
   ctx.stdout('Password updated\n');
   return exit();
 }
@@ -119,7 +168,14 @@ const userRoles = (verb: 'grant' | 'revoke') =>
     if (roles.length === 0) return stop(1, 'No roles specified; please use `--roles`\n');
     const name = userName(ctx);
     const client = yield* authClient(ctx);
-    yield* ask(ctx, client, put(userPath(name), `{"user":${goJsonString(name)},"roles":null,"${verb}":${goStrings(roles)}}`));
+    yield* ask(
+      ctx,
+      client,
+      put(
+        userPath(name),
+        `{"user":${goJsonString(name)},"roles":null,"${verb}":${goStrings(roles)}}`,
+      ),
+    );
     ctx.stdout(`User ${name} updated\n`);
     return exit();
   };
@@ -129,8 +185,10 @@ function* roleList(ctx: ScriptContext): Script {
   const client = yield* authClient(ctx);
   const result = yield* send(ctx, client, get('/v2/auth/roles'));
   if (!result.ok) return stop(1, `${failureText(result.failure)}\n`);
-  if (result.response.status !== 200) return stop(1, `unexpected status code ${result.response.status}\n`);
-  for (const role of itemsOf(fieldOf(parseJson(fromUtf8(result.response.body)), 'roles'))) ctx.stdout(`${textOf(fieldOf(role, 'role'))}\n`);
+  if (result.response.status !== 200)
+    return stop(1, `unexpected status code ${result.response.status}\n`);
+  for (const role of itemsOf(fieldOf(parseJson(fromUtf8(result.response.body)), 'roles')))
+    ctx.stdout(`${textOf(fieldOf(role, 'role'))}\n`);
   return exit();
 }
 
@@ -141,7 +199,11 @@ function* roleAdd(ctx: ScriptContext): Script {
   const client = yield* authClient(ctx);
   const there = yield* tryAsk(ctx, client, get(rolePath(name)));
   if (there.ok) return stop(1, `Role ${name} already exists\n`);
-  yield* ask(ctx, there.client, put(rolePath(name), `{"role":${goJsonString(name)},${NO_PERMISSIONS}}`));
+  yield* ask(
+    ctx,
+    there.client,
+    put(rolePath(name), `{"role":${goJsonString(name)},${NO_PERMISSIONS}}`),
+  );
   ctx.stdout(`Role ${name} created\n`);
   return exit();
 }
@@ -155,7 +217,9 @@ function* roleGet(ctx: ScriptContext): Script {
     itemsOf(fieldOf(kv, kind))
       .map((p) => `\t${textOf(p)}\n`)
       .join('');
-  ctx.stdout(`Role: ${textOf(fieldOf(json, 'role'))}\nKV Read:\n${paths('read')}KV Write:\n${paths('write')}`);
+  ctx.stdout(
+    `Role: ${textOf(fieldOf(json, 'role'))}\nKV Read:\n${paths('read')}KV Write:\n${paths('write')}`,
+  );
   return exit();
 }
 
@@ -171,13 +235,22 @@ const rolePaths = (verb: 'grant' | 'revoke') =>
   function* run(ctx: ScriptContext): Script {
     const path = flagString(ctx, 'path');
     if (path === '') return stop(1, 'No path specified; please use `--path`\n');
-    const [read, write, both] = [flagBool(ctx, 'read'), flagBool(ctx, 'write'), flagBool(ctx, 'readwrite')];
-    if ([read, write, both].filter(Boolean).length !== 1) return stop(1, 'Please specify exactly one of --read, --write or --readwrite\n');
+    const [read, write, both] = [
+      flagBool(ctx, 'read'),
+      flagBool(ctx, 'write'),
+      flagBool(ctx, 'readwrite'),
+    ];
+    if ([read, write, both].filter(Boolean).length !== 1)
+      return stop(1, 'Please specify exactly one of --read, --write or --readwrite\n');
     const name = roleName(ctx);
     const client = yield* authClient(ctx);
     const there = yield* ask(ctx, client, get(rolePath(name)));
     const rights = `{"kv":{"read":${goStrings(read || both ? [path] : [])},"write":${goStrings(write || both ? [path] : [])}}}`;
-    yield* ask(ctx, there.client, put(rolePath(name), `{"role":${goJsonString(name)},${NO_PERMISSIONS},"${verb}":${rights}}`));
+    yield* ask(
+      ctx,
+      there.client,
+      put(rolePath(name), `{"role":${goJsonString(name)},${NO_PERMISSIONS},"${verb}":${rights}}`),
+    );
     ctx.stdout(`Role ${name} updated\n`);
     return exit();
   };
@@ -191,14 +264,30 @@ const authSwitch = (method: 'PUT' | 'DELETE', done: string) =>
     return exit();
   };
 
-const ROLES: V2Flag = { names: ['roles'], type: 'strings', fallback: '', usage: 'a role; may be given more than once' };
+const ROLES: V2Flag = {
+  names: ['roles'],
+  type: 'strings',
+  fallback: '',
+  usage: 'a role; may be given more than once',
+};
 const PATHS: readonly V2Flag[] = [
-  { names: ['path'], type: 'string', fallback: '', usage: 'the path that the role is about; a * at its end is everything below' },
+  {
+    names: ['path'],
+    type: 'string',
+    fallback: '',
+    usage: 'the path that the role is about; a * at its end is everything below',
+  },
   { names: ['read'], type: 'bool', fallback: 'false', usage: 'reading only' },
   { names: ['write'], type: 'bool', fallback: 'false', usage: 'writing only' },
   { names: ['readwrite', 'rw'], type: 'bool', fallback: 'false', usage: 'reading and writing' },
 ];
-const leaf = (name: string, use: string, short: string, run: (ctx: ScriptContext) => Script, flags: readonly V2Flag[] = []): V2Command => ({
+const leaf = (
+  name: string,
+  use: string,
+  short: string,
+  run: (ctx: ScriptContext) => Script,
+  flags: readonly V2Flag[] = [],
+): V2Command => ({
   name,
   use,
   short,

@@ -39,12 +39,17 @@ type ValueResult =
 
 /** An integer in Go's notation: the base comes from the prefix, `010` is octal, `_` may stand between digits. */
 function goInteger(text: string): ValueResult {
-  const match = /^([+-]?)(0[xX](?:_?[0-9a-fA-F])+|0[bB](?:_?[01])+|0[oO](?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?[0-9])*)$/.exec(text);
+  const match =
+    /^([+-]?)(0[xX](?:_?[0-9a-fA-F])+|0[bB](?:_?[01])+|0[oO](?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?[0-9])*)$/.exec(
+      text,
+    );
   if (match === null) return { type: 'error', why: 'parse error' };
   const digits = (match[2] ?? '').replaceAll('_', '').toLowerCase();
   const magnitude = BigInt(/^0[0-7]+$/.test(digits) ? `0o${digits.slice(1)}` : digits);
   const value = match[1] === '-' ? -magnitude : magnitude;
-  return value > INT64_MAX || value < -INT64_MAX - 1n ? { type: 'error', why: 'value out of range' } : { type: 'ok', value };
+  return value > INT64_MAX || value < -INT64_MAX - 1n
+    ? { type: 'error', why: 'value out of range' }
+    : { type: 'ok', value };
 }
 
 function valueOf(type: V2FlagType, text: string): ValueResult {
@@ -61,13 +66,16 @@ function valueOf(type: V2FlagType, text: string): ValueResult {
       return goInteger(text);
     case 'duration': {
       const parsed = parseDuration(text);
-      return parsed.type === 'ok' ? { type: 'ok', value: parsed.nanos } : { type: 'error', why: 'parse error' };
+      return parsed.type === 'ok'
+        ? { type: 'ok', value: parsed.nanos }
+        : { type: 'error', why: 'parse error' };
     }
   }
 }
 
 const HELP_NAMES = ['help', 'h'];
-const named = (flags: readonly V2Flag[], name: string): V2Flag | undefined => flags.find((f) => f.names.includes(name));
+const named = (flags: readonly V2Flag[], name: string): V2Flag | undefined =>
+  flags.find((f) => f.names.includes(name));
 const nameOf = (word: string): string => word.replace(/^--?/, '').split('=', 1).join('');
 
 function isFlag(flags: readonly V2Flag[], word: string): boolean {
@@ -95,10 +103,16 @@ export function reorder(words: readonly string[], flags: readonly V2Flag[]): rea
 }
 
 /** The values before a line is read: defaults, then what the environment says. */
-function initialValues(flags: readonly V2Flag[], env: Readonly<Record<string, string>>): Record<string, FlagValue> {
+function initialValues(
+  flags: readonly V2Flag[],
+  env: Readonly<Record<string, string>>,
+): Record<string, FlagValue> {
   const values: Record<string, FlagValue> = {};
   for (const flag of flags) {
-    const fallback = flag.type === 'strings' ? ({ type: 'ok', value: [] } as const) : valueOf(flag.type, flag.fallback);
+    const fallback =
+      flag.type === 'strings'
+        ? ({ type: 'ok', value: [] } as const)
+        : valueOf(flag.type, flag.fallback);
     const given = flag.env === undefined ? undefined : env[flag.env];
     const set = given === undefined || given === '' ? fallback : valueOf(flag.type, given);
     const value = set.type === 'ok' ? set : fallback;
@@ -108,7 +122,11 @@ function initialValues(flags: readonly V2Flag[], env: Readonly<Record<string, st
 }
 
 /** Reads flags up to the first argument. Error texts are those of Go's `flag`. */
-export function parseV2Flags(words: readonly string[], flags: readonly V2Flag[], env: Readonly<Record<string, string>>): V2FlagResult {
+export function parseV2Flags(
+  words: readonly string[],
+  flags: readonly V2Flag[],
+  env: Readonly<Record<string, string>>,
+): V2FlagResult {
   const values = initialValues(flags, env);
   let help = false;
   let i = 0;
@@ -121,10 +139,12 @@ export function parseV2Flags(words: readonly string[], flags: readonly V2Flag[],
     }
     const match = /^--?([^=]*)(?:=([\s\S]*))?$/.exec(word);
     const name = match?.[1] ?? '';
-    if (name === '' || name.startsWith('-')) return { type: 'error', message: `bad flag syntax: ${word}` };
+    if (name === '' || name.startsWith('-'))
+      return { type: 'error', message: `bad flag syntax: ${word}` };
     const flag = named(flags, name);
     if (flag === undefined) {
-      if (!HELP_NAMES.includes(name)) return { type: 'error', message: `flag provided but not defined: -${name}` };
+      if (!HELP_NAMES.includes(name))
+        return { type: 'error', message: `flag provided but not defined: -${name}` };
       help = true;
       continue;
     }
@@ -134,7 +154,10 @@ export function parseV2Flags(words: readonly string[], flags: readonly V2Flag[],
     if (text === undefined) return { type: 'error', message: `flag needs an argument: -${name}` };
     const value = valueOf(flag.type, text);
     if (value.type === 'error') {
-      const what = flag.type === 'bool' ? `invalid boolean value ${goQuote(text)} for` : `invalid value ${goQuote(text)} for flag`;
+      const what =
+        flag.type === 'bool'
+          ? `invalid boolean value ${goQuote(text)} for`
+          : `invalid value ${goQuote(text)} for flag`;
       return { type: 'error', message: `${what} -${name}: ${value.why}` };
     }
     const key = flag.names[0] ?? '';

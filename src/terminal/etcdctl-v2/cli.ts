@@ -36,9 +36,19 @@ export type V2Invocation =
       readonly globals: Readonly<Record<string, FlagValue>>;
     }
   /** Print and end. */
-  | { readonly type: 'say'; readonly stdout: string; readonly stderr: string; readonly code: number };
+  | {
+      readonly type: 'say';
+      readonly stdout: string;
+      readonly stderr: string;
+      readonly code: number;
+    };
 
-const say = (stdout: string, stderr = '', code = 0): V2Invocation => ({ type: 'say', stdout, stderr, code });
+const say = (stdout: string, stderr = '', code = 0): V2Invocation => ({
+  type: 'say',
+  stdout,
+  stderr,
+  code,
+});
 const noTopic = (name: string): V2Invocation => say('', `No help topic for '${name}'\n`, 3);
 
 const flagNames = (flag: V2Flag): string =>
@@ -59,9 +69,20 @@ function columns(rows: readonly (readonly [string, string])[]): string {
   return rows.map(([left, right]) => `   ${left.padEnd(width)}  ${right}\n`).join('');
 }
 
-const flagRows = (flags: readonly V2Flag[]): string => columns(flags.map((f) => [flagNames(f), `${f.usage}${shownDefault(f)}`]));
-const HELP_FLAG: V2Flag = { names: ['help', 'h'], type: 'bool', fallback: 'false', usage: 'print this help' };
-const VERSION_FLAG: V2Flag = { names: ['version', 'v'], type: 'bool', fallback: 'false', usage: 'print the version' };
+const flagRows = (flags: readonly V2Flag[]): string =>
+  columns(flags.map((f) => [flagNames(f), `${f.usage}${shownDefault(f)}`]));
+const HELP_FLAG: V2Flag = {
+  names: ['help', 'h'],
+  type: 'bool',
+  fallback: 'false',
+  usage: 'print this help',
+};
+const VERSION_FLAG: V2Flag = {
+  names: ['version', 'v'],
+  type: 'bool',
+  fallback: 'false',
+  usage: 'print the version',
+};
 
 function appHelp(app: V2App): string {
   const commands = [
@@ -89,18 +110,27 @@ function groupHelp(group: V2Command): string {
 function commandHelp(path: readonly string[], command: V2Command): string {
   const name = path.join(' ');
   const out = [`NAME:\n   etcdctl ${name} - ${command.short}\n`];
-  out.push(`USAGE:\n   etcdctl ${name}${command.flags.length > 0 ? ' [command options]' : ''} ${command.use}\n`);
-  if (command.description !== undefined) out.push(`DESCRIPTION:\n   ${command.description.replaceAll('\n', '\n   ')}\n`);
+  out.push(
+    `USAGE:\n   etcdctl ${name}${command.flags.length > 0 ? ' [command options]' : ''} ${command.use}\n`,
+  );
+  if (command.description !== undefined)
+    out.push(`DESCRIPTION:\n   ${command.description.replaceAll('\n', '\n   ')}\n`);
   if (command.flags.length > 0) out.push(`OPTIONS:\n${flagRows(command.flags)}`);
   return out.join('\n');
 }
 
-const child = (commands: readonly V2Command[], name: string): V2Command | undefined => commands.find((c) => c.name === name);
+const child = (commands: readonly V2Command[], name: string): V2Command | undefined =>
+  commands.find((c) => c.name === name);
 
 /** Walks down from the application. @param words without the program's name */
-export function resolveV2(app: V2App, words: readonly string[], env: Readonly<Record<string, string>>): V2Invocation {
+export function resolveV2(
+  app: V2App,
+  words: readonly string[],
+  env: Readonly<Record<string, string>>,
+): V2Invocation {
   const parsed = parseV2Flags(words, [...app.globals, VERSION_FLAG], env);
-  if (parsed.type === 'error') return say(`Incorrect Usage. ${parsed.message}\n\n${appHelp(app)}`, `${parsed.message}\n`, 1);
+  if (parsed.type === 'error')
+    return say(`Incorrect Usage. ${parsed.message}\n\n${appHelp(app)}`, `${parsed.message}\n`, 1);
   const { args, values } = parsed;
   if (parsed.help) return say(appHelp(app));
   if (values['version'] === true) return say(`etcdctl version: ${app.version}\nAPI version: 2\n`);
@@ -122,9 +152,19 @@ function helpTopic(app: V2App, name: string | undefined): V2Invocation {
 
 type Values = Readonly<Record<string, FlagValue>>;
 
-function runGroup(group: V2Command, words: readonly string[], globals: Values, env: Readonly<Record<string, string>>): V2Invocation {
+function runGroup(
+  group: V2Command,
+  words: readonly string[],
+  globals: Values,
+  env: Readonly<Record<string, string>>,
+): V2Invocation {
   const parsed = parseV2Flags(words, [], env);
-  if (parsed.type === 'error') return say(`Incorrect Usage. ${parsed.message}\n\n${groupHelp(group)}`, `${parsed.message}\n`, 1);
+  if (parsed.type === 'error')
+    return say(
+      `Incorrect Usage. ${parsed.message}\n\n${groupHelp(group)}`,
+      `${parsed.message}\n`,
+      1,
+    );
   const [name, ...rest] = parsed.args;
   if (parsed.help || name === undefined) return say(groupHelp(group));
   const children = group.children ?? [];
@@ -135,7 +175,9 @@ function runGroup(group: V2Command, words: readonly string[], globals: Values, e
     return about === undefined ? noTopic(topic) : say(commandHelp([group.name, topic], about));
   }
   const command = child(children, name);
-  return command === undefined ? noTopic(name) : runCommand([group.name, name], command, rest, globals, env);
+  return command === undefined
+    ? noTopic(name)
+    : runCommand([group.name, name], command, rest, globals, env);
 }
 
 function runCommand(
@@ -146,7 +188,12 @@ function runCommand(
   env: Readonly<Record<string, string>>,
 ): V2Invocation {
   const parsed = parseV2Flags(reorder(words, command.flags), command.flags, env);
-  if (parsed.type === 'error') return say(`Incorrect Usage: ${parsed.message}\n\n${commandHelp(path, command)}`, `${parsed.message}\n`, 1);
+  if (parsed.type === 'error')
+    return say(
+      `Incorrect Usage: ${parsed.message}\n\n${commandHelp(path, command)}`,
+      `${parsed.message}\n`,
+      1,
+    );
   if (parsed.help) return say(commandHelp(path, command));
   return { type: 'run', path, args: parsed.args, flags: parsed.values, globals };
 }

@@ -8,7 +8,15 @@ import { base64 } from '#base/text/base64.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { HttpOutcome } from '#terminal/etcdctl/connection/http-call.ts';
-import { flagBool, flagInt, flagString, stop, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  flagBool,
+  flagInt,
+  flagString,
+  stop,
+  type IoResult,
+  type IoRequest,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import type { Offer } from '#terminal/etcdctl/connection/secure.ts';
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
@@ -76,7 +84,9 @@ export function failureText(failure: V2Failure): string {
 
 /** The same, an error a line, as etcdctl adds it. */
 export const failureDetail = (failure: V2Failure): string =>
-  failure.type === 'one' ? '' : `${failure.errors.map((e, i) => `error #${i}: ${e.message}\n`).join('')}\n`;
+  failure.type === 'one'
+    ? ''
+    : `${failure.errors.map((e, i) => `error #${i}: ${e.message}\n`).join('')}\n`;
 
 /** Ends the command as v2's own commands of keys do. */
 export const failKeys = (code: number, failure: V2Failure): never =>
@@ -91,21 +101,33 @@ export function endpointError(endpoint: Endpoint, outcome: HttpOutcome): Endpoin
       // What the libraries of gRPC and HTTP say alike, without what gRPC's puts before it.
       if (outcome.why !== undefined)
         return {
-          message: outcome.why.message.replace(/^(?:transport: authentication handshake failed|error reading server preface): /, ''),
+          message: outcome.why.message.replace(
+            /^(?:transport: authentication handshake failed|error reading server preface): /,
+            '',
+          ),
           connection: false,
         };
-      return { message: `dial tcp ${goAddress(endpoint.address)}: connect: connection refused`, connection: true };
+      return {
+        message: `dial tcp ${goAddress(endpoint.address)}: connect: connection refused`,
+        connection: true,
+      };
     case 'broken':
       return { message: outcome.begun ? 'unexpected EOF' : 'EOF', connection: false };
     case 'head-timeout':
-      return { message: `client: endpoint ${endpoint.base} exceeded header timeout`, connection: false };
+      return {
+        message: `client: endpoint ${endpoint.base} exceeded header timeout`,
+        connection: false,
+      };
     case 'deadline':
       return { message: 'context deadline exceeded', connection: true };
     case 'response':
       if (outcome.status < 500 || outcome.status > 599) return undefined;
       return outcome.status === 500 || outcome.status === 503
         ? { message: `client: etcd member ${endpoint.base} has no leader`, connection: false }
-        : { message: `client: etcd member ${endpoint.base} returns server error [${outcome.status}]`, connection: false };
+        : {
+            message: `client: etcd member ${endpoint.base} returns server error [${outcome.status}]`,
+            connection: false,
+          };
   }
 }
 
@@ -137,12 +159,19 @@ export function* exchange(
       ['Host', endpoint.base.replace(/^[^/]*\/\//, '')],
       ['User-Agent', 'Go-http-client/1.1'],
       ...(options.authorization === '' ? [] : [['Authorization', options.authorization] as const]),
-      ...(request.contentType === undefined ? [] : [['Content-Type', request.contentType] as const]),
+      ...(request.contentType === undefined
+        ? []
+        : [['Content-Type', request.contentType] as const]),
     ],
     body: request.body === undefined ? EMPTY_BYTES : bytesOfText(request.body),
     headMicros: options.headMicros,
     totalMicros: options.totalMicros,
-    ...(ctx.start.hasTls === true ? { connection: endpoint.scheme === 'https' ? (options.offer ?? nobody(ctx)) : ('plain' as const) } : {}),
+    ...(ctx.start.hasTls === true
+      ? {
+          connection:
+            endpoint.scheme === 'https' ? (options.offer ?? nobody(ctx)) : ('plain' as const),
+        }
+      : {}),
   });
   for (;;) {
     const answer = yield { type: 'next', lines: false };
@@ -152,7 +181,12 @@ export function* exchange(
 }
 
 /** Asks one endpoint after the other, beginning with the one that answered last. */
-export function* send(ctx: ScriptContext, client: Client, request: V2Request, onOther?: OnOther): Generator<IoRequest, V2Result, IoResult> {
+export function* send(
+  ctx: ScriptContext,
+  client: Client,
+  request: V2Request,
+  onOther?: OnOther,
+): Generator<IoRequest, V2Result, IoResult> {
   const errors: EndpointError[] = [];
   const total = Number(flagInt(ctx, 'total-timeout')) / MICROS;
   if (request.endless !== true && total <= 0) return expired(client);
@@ -177,7 +211,8 @@ export function* send(ctx: ScriptContext, client: Client, request: V2Request, on
       ...(onOther === undefined ? {} : { onOther }),
     });
     const error = endpointError(endpoint, outcome);
-    if (error === undefined && outcome.type === 'response') return { ok: true, client: { ...client, pinned: index }, response: outcome };
+    if (error === undefined && outcome.type === 'response')
+      return { ok: true, client: { ...client, pinned: index }, response: outcome };
     if (error === undefined) break;
     if (outcome.type === 'deadline') return expired(client);
     if (request.oneShot === true) return { ok: false, client, failure: { type: 'one', error } };
@@ -227,26 +262,36 @@ function* authorization(ctx: ScriptContext): Generator<IoRequest, string, IoResu
 
 /** What the flags about certificates come to; a name service is not there. */
 function* offerOf(ctx: ScriptContext): Generator<IoRequest, Offer | undefined, IoResult> {
-  const [cert = '', key = '', ca = ''] = ['cert-file', 'key-file', 'ca-file'].map((name) => flagString(ctx, name));
+  const [cert = '', key = '', ca = ''] = ['cert-file', 'key-file', 'ca-file'].map((name) =>
+    flagString(ctx, name),
+  );
   const domain = flagString(ctx, 'discovery-srv');
   if (domain !== '')
     stop(
       1,
       `dns lookup errors: lookup _etcd-client-ssl._tcp.${domain}: no such host and lookup _etcd-client._tcp.${domain}: no such host\n`,
     );
-  if ((cert === '') !== (key === '')) stop(1, `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]\n`);
+  if ((cert === '') !== (key === ''))
+    stop(1, `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]\n`);
   const texts = new Map<string, string>();
   for (const path of [cert, key, ca].filter((one) => one !== '')) {
     const answer = yield { type: 'file', request: { type: 'read', path } };
-    if (answer.type === 'file' && answer.answer.type === 'data') texts.set(path, textOfBytes(answer.answer.data));
-    else stop(1, `open ${path}: ${answer.type === 'file' && answer.answer.type === 'error' ? answer.answer.message : 'is a directory'}\n`);
+    if (answer.type === 'file' && answer.answer.type === 'data')
+      texts.set(path, textOfBytes(answer.answer.data));
+    else
+      stop(
+        1,
+        `open ${path}: ${answer.type === 'file' && answer.answer.type === 'error' ? answer.answer.message : 'is a directory'}\n`,
+      );
   }
   if (texts.size === 0) return undefined;
-  const must = <T>(loaded: Loaded<T>): T => (loaded.type === 'ok' ? loaded.value : stop(1, `${loaded.message}\n`));
+  const must = <T>(loaded: Loaded<T>): T =>
+    loaded.type === 'ok' ? loaded.value : stop(1, `${loaded.message}\n`);
   return {
     ...nobody(ctx),
     authorities: ca === '' ? [] : must(readAuthorities(texts.get(ca) ?? '')),
-    certificate: cert === '' ? undefined : must(readPair(texts.get(cert) ?? '', texts.get(key) ?? '')),
+    certificate:
+      cert === '' ? undefined : must(readPair(texts.get(cert) ?? '', texts.get(key) ?? '')),
   };
 }
 
@@ -258,7 +303,8 @@ export function* plainClient(ctx: ScriptContext): Generator<IoRequest, Client, I
 }
 
 /** What --debug says of a client. */
-export const endpointsLine = (client: Client): string => `Cluster-Endpoints: ${client.endpoints.map((e) => e.base).join(', ')}\n`;
+export const endpointsLine = (client: Client): string =>
+  `Cluster-Endpoints: ${client.endpoints.map((e) => e.base).join(', ')}\n`;
 
 /** A client of what the members say their endpoints are, unless --no-sync. Nobody there at all ends the command. */
 export function* newClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
@@ -269,15 +315,24 @@ export function* newClient(ctx: ScriptContext): Generator<IoRequest, Client, IoR
   return synced;
 }
 
-function* sync(ctx: ScriptContext, client: Client, debug: boolean): Generator<IoRequest, Client, IoResult> {
-  if (debug) ctx.stderr(`start to sync cluster using endpoints(${client.endpoints.map((e) => e.base).join(',')})\n`);
+function* sync(
+  ctx: ScriptContext,
+  client: Client,
+  debug: boolean,
+): Generator<IoRequest, Client, IoResult> {
+  if (debug)
+    ctx.stderr(
+      `start to sync cluster using endpoints(${client.endpoints.map((e) => e.base).join(',')})\n`,
+    );
   const result = yield* send(ctx, client, { method: 'GET', target: '/v2/members' });
   let found = result.client;
   if (!result.ok) {
     const errors = result.failure.type === 'one' ? [result.failure.error] : result.failure.errors;
     if (errors.every((e) => e.connection)) failKeys(2, result.failure);
-  } else if (result.response.status === 200) found = publishedEndpoints(result.client, result.response.body);
-  if (debug) ctx.stderr(`got endpoints(${found.endpoints.map((e) => e.base).join(',')}) after sync\n`);
+  } else if (result.response.status === 200)
+    found = publishedEndpoints(result.client, result.response.body);
+  if (debug)
+    ctx.stderr(`got endpoints(${found.endpoints.map((e) => e.base).join(',')}) after sync\n`);
   return found;
 }
 

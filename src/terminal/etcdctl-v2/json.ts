@@ -2,7 +2,14 @@
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
 
-export type JsonValue = string | number | boolean | null | undefined | JsonObject | readonly JsonValue[];
+export type JsonValue =
+  | string
+  | number
+  | boolean
+  | null
+  | undefined
+  | JsonObject
+  | readonly JsonValue[];
 export interface JsonObject {
   readonly [name: string]: JsonValue;
 }
@@ -17,7 +24,8 @@ export function parseJson(text: string): JsonValue {
 }
 
 const isList = (value: JsonValue): value is readonly JsonValue[] => Array.isArray(value);
-const isObject = (value: JsonValue): value is JsonObject => typeof value === 'object' && value !== null && !isList(value);
+const isObject = (value: JsonValue): value is JsonObject =>
+  typeof value === 'object' && value !== null && !isList(value);
 
 export const fieldOf = (value: JsonValue, name: string): JsonValue =>
   isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
@@ -34,4 +42,5 @@ export function jsonError(text: string): string {
 }
 
 /** A list of strings as Go writes a slice; an empty one that was never made is null. */
-export const goStrings = (items: readonly string[]): string => (items.length === 0 ? 'null' : `[${items.map(goJsonString).join(',')}]`);
+export const goStrings = (items: readonly string[]): string =>
+  items.length === 0 ? 'null' : `[${items.map(goJsonString).join(',')}]`;

@@ -15,7 +15,13 @@ import {
 import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import type { V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
 import { failKeys, newClient, send, type V2Request } from '#terminal/etcdctl-v2/client.ts';
-import { badArguments, printResponse, readKeysResponse, type KeysResponse, type Node } from '#terminal/etcdctl-v2/response.ts';
+import {
+  badArguments,
+  printResponse,
+  readKeysResponse,
+  type KeysResponse,
+  type Node,
+} from '#terminal/etcdctl-v2/response.ts';
 import { encodeValues, escapePath, keyPath } from '#terminal/etcdctl-v2/url.ts';
 
 const SERVER_ERROR = 4;
@@ -24,7 +30,9 @@ const SERVER_ERROR = 4;
 type Query = Readonly<Record<string, string | undefined>>;
 
 function target(key: string, query: Query): string {
-  const given = Object.fromEntries(Object.entries(query).flatMap(([k, v]) => (v === undefined ? [] : [[k, v] as const])));
+  const given = Object.fromEntries(
+    Object.entries(query).flatMap(([k, v]) => (v === undefined ? [] : [[k, v] as const])),
+  );
   const encoded = encodeValues(given);
   return `${escapePath(keyPath(key))}${encoded === '' ? '' : `?${encoded}`}`;
 }
@@ -53,9 +61,16 @@ interface Change {
 }
 
 /** A request that changes a key; a TTL of 0 or less means none. */
-function change(ctx: ScriptContext, key: string, { value, query = {}, method = 'PUT', oneShot = false }: Change): V2Request {
+function change(
+  ctx: ScriptContext,
+  key: string,
+  { value, query = {}, method = 'PUT', oneShot = false }: Change,
+): V2Request {
   const ttl = flagInt(ctx, 'ttl');
-  const body = encodeValues({ ...(ttl > 0n ? { ttl: String(ttl) } : {}), ...(value === undefined ? {} : { value }) });
+  const body = encodeValues({
+    ...(ttl > 0n ? { ttl: String(ttl) } : {}),
+    ...(value === undefined ? {} : { value }),
+  });
   return { method, target: target(key, query), contentType: FORM, body, oneShot };
 }
 
@@ -79,13 +94,18 @@ const valueCommand = (detail: (ctx: ScriptContext) => Change) =>
     return exit();
   };
 
-const mk = valueCommand((ctx) => (flagBool(ctx, 'in-order') ? { method: 'POST' } : { query: { prevExist: 'false' }, oneShot: true }));
+const mk = valueCommand((ctx) =>
+  flagBool(ctx, 'in-order') ? { method: 'POST' } : { query: { prevExist: 'false' }, oneShot: true },
+);
 const update = valueCommand(() => ({ query: { prevExist: 'true' } }));
 const set = valueCommand((ctx) => {
   const index = BigInt.asUintN(64, flagInt(ctx, 'swap-with-index'));
   const value = flagString(ctx, 'swap-with-value');
   return {
-    query: { prevIndex: index === 0n ? undefined : String(index), prevValue: value === '' ? undefined : value },
+    query: {
+      prevIndex: index === 0n ? undefined : String(index),
+      prevValue: value === '' ? undefined : value,
+    },
   };
 });
 
@@ -94,13 +114,18 @@ const isSimple = (ctx: ScriptContext): boolean => flagString(ctx, 'output') === 
 /** A command that makes or changes a directory. */
 const dirCommand = (prevExist: string | undefined) =>
   function* run(ctx: ScriptContext): Script {
-    const response = yield* ask(ctx, (key) => change(ctx, key, { query: { dir: 'true', prevExist }, oneShot: prevExist === 'false' }));
+    const response = yield* ask(ctx, (key) =>
+      change(ctx, key, { query: { dir: 'true', prevExist }, oneShot: prevExist === 'false' }),
+    );
     if (!isSimple(ctx)) printResponse(ctx, response);
     return exit();
   };
 
 function* get(ctx: ScriptContext): Script {
-  const response = yield* ask(ctx, (key) => ({ method: 'GET', target: target(key, readQuery(ctx)) }));
+  const response = yield* ask(ctx, (key) => ({
+    method: 'GET',
+    target: target(key, readQuery(ctx)),
+  }));
   if (response.node.dir) return stop(1, `${response.node.key}: is a directory\n`);
   printResponse(ctx, response);
   return exit();
@@ -114,7 +139,10 @@ const readQuery = (ctx: ScriptContext): Query => ({
 
 function* ls(ctx: ScriptContext): Script {
   const client = yield* newClient(ctx);
-  const result = yield* send(ctx, client, { method: 'GET', target: target(ctx.args[0] ?? '/', readQuery(ctx)) });
+  const result = yield* send(ctx, client, {
+    method: 'GET',
+    target: target(ctx.args[0] ?? '/', readQuery(ctx)),
+  });
   if (!result.ok) return failKeys(SERVER_ERROR, result.failure);
   const response = readKeysResponse(result.response);
   if (!isSimple(ctx)) {
@@ -122,7 +150,8 @@ function* ls(ctx: ScriptContext): Script {
     return exit();
   }
   const slash = flagBool(ctx, 'p');
-  const lines = (n: Node): string => `${n.key}${n.dir && slash ? '/' : ''}\n${n.nodes.map(lines).join('')}`;
+  const lines = (n: Node): string =>
+    `${n.key}${n.dir && slash ? '/' : ''}\n${n.nodes.map(lines).join('')}`;
   const { node } = response;
   ctx.stdout(`${node.dir ? '' : `${node.key}\n`}${node.nodes.map(lines).join('')}`);
   return exit();
@@ -131,7 +160,11 @@ function* ls(ctx: ScriptContext): Script {
 /** A command that deletes a key; a directory that is gone is not worth a line. */
 const deletion = (query: (ctx: ScriptContext) => Query) =>
   function* run(ctx: ScriptContext): Script {
-    const response = yield* ask(ctx, (key) => ({ method: 'DELETE', target: target(key, query(ctx)), oneShot: true }));
+    const response = yield* ask(ctx, (key) => ({
+      method: 'DELETE',
+      target: target(key, query(ctx)),
+      oneShot: true,
+    }));
     if (!response.node.dir || !isSimple(ctx)) printResponse(ctx, response);
     return exit();
   };
@@ -148,8 +181,18 @@ const rm = deletion((ctx) => {
 });
 const rmdir = deletion(() => ({ dir: 'true' }));
 
-const flag = (names: readonly string[], usage: string): V2Flag => ({ names, type: 'bool', fallback: 'false', usage });
-const TTL: V2Flag = { names: ['ttl'], type: 'int', fallback: '0', usage: 'seconds until it expires; 0 keeps it' };
+const flag = (names: readonly string[], usage: string): V2Flag => ({
+  names,
+  type: 'bool',
+  fallback: 'false',
+  usage,
+});
+const TTL: V2Flag = {
+  names: ['ttl'],
+  type: 'int',
+  fallback: '0',
+  usage: 'seconds until it expires; 0 keeps it',
+};
 const SORT = flag(['sort'], 'sort the answer by name');
 const QUORUM = flag(['quorum', 'q'], 'read through the leader and a majority');
 
@@ -161,7 +204,13 @@ export const keyCommands: readonly V2Command[] = [
     flags: [flag(['in-order'], 'make a key with the next number as its name under <key>'), TTL],
     run: mk,
   },
-  { name: 'mkdir', use: '<key>', short: 'makes a directory that must not be there yet', flags: [TTL], run: dirCommand('false') },
+  {
+    name: 'mkdir',
+    use: '<key>',
+    short: 'makes a directory that must not be there yet',
+    flags: [TTL],
+    run: dirCommand('false'),
+  },
   {
     name: 'rm',
     use: '<key>',
@@ -174,28 +223,74 @@ export const keyCommands: readonly V2Command[] = [
     ],
     run: rm,
   },
-  { name: 'rmdir', use: '<key>', short: 'removes a key, or a directory that is empty', flags: [], run: rmdir },
-  { name: 'get', use: '<key>', short: 'prints the value of a key', flags: [SORT, QUORUM], run: get },
+  {
+    name: 'rmdir',
+    use: '<key>',
+    short: 'removes a key, or a directory that is empty',
+    flags: [],
+    run: rmdir,
+  },
+  {
+    name: 'get',
+    use: '<key>',
+    short: 'prints the value of a key',
+    flags: [SORT, QUORUM],
+    run: get,
+  },
   {
     name: 'ls',
     use: '[key]',
     short: 'lists a directory',
-    flags: [SORT, flag(['recursive', 'r'], 'with what is below'), flag(['p'], 'put a slash behind directories'), QUORUM],
+    flags: [
+      SORT,
+      flag(['recursive', 'r'], 'with what is below'),
+      flag(['p'], 'put a slash behind directories'),
+      QUORUM,
+    ],
     run: ls,
   },
   {
     name: 'set',
     use: '<key> <value>',
     short: 'gives a key its value',
-    description: 'A <value> that begins with a dash looks like a flag. Put -- before the key:\n\n$ set -- <key> <value>',
+    description:
+      'A <value> that begins with a dash looks like a flag. Put -- before the key:\n\n$ set -- <key> <value>',
     flags: [
       TTL,
-      { names: ['swap-with-value'], type: 'string', fallback: '', usage: 'only if this is the value so far' },
-      { names: ['swap-with-index'], type: 'int', fallback: '0', usage: 'only if this is the index so far' },
+      {
+        names: ['swap-with-value'],
+        type: 'string',
+        fallback: '',
+        usage: 'only if this is the value so far',
+      },
+      {
+        names: ['swap-with-index'],
+        type: 'int',
+        fallback: '0',
+        usage: 'only if this is the index so far',
+      },
     ],
     run: set,
   },
-  { name: 'setdir', use: '<key>', short: 'makes a directory, or changes its TTL', flags: [TTL], run: dirCommand(undefined) },
-  { name: 'update', use: '<key> <value>', short: 'changes the value of a key that is there', flags: [TTL], run: update },
-  { name: 'updatedir', use: '<key> <value>', short: 'changes the TTL of a directory that is there', flags: [TTL], run: dirCommand('true') },
+  {
+    name: 'setdir',
+    use: '<key>',
+    short: 'makes a directory, or changes its TTL',
+    flags: [TTL],
+    run: dirCommand(undefined),
+  },
+  {
+    name: 'update',
+    use: '<key> <value>',
+    short: 'changes the value of a key that is there',
+    flags: [TTL],
+    run: update,
+  },
+  {
+    name: 'updatedir',
+    use: '<key> <value>',
+    short: 'changes the TTL of a directory that is there',
+    flags: [TTL],
+    run: dirCommand('true'),
+  },
 ];

@@ -28,7 +28,14 @@ import {
   type V2Request,
   type V2Response,
 } from '#terminal/etcdctl-v2/client.ts';
-import { fieldOf, goStrings, itemsOf, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
+import {
+  fieldOf,
+  goStrings,
+  itemsOf,
+  parseJson,
+  textOf,
+  type JsonValue,
+} from '#terminal/etcdctl-v2/json.ts';
 import { parseEndpoint } from '#terminal/etcdctl-v2/url.ts';
 
 interface Member {
@@ -49,12 +56,18 @@ const bodyJson = (r: V2Response): JsonValue => parseJson(fromUtf8(r.body));
 /**
  * How an answer of `/v2/members` is refused: the member's own words for the statuses that carry them, else the status.
  */
-function refusal(r: V2Response, expected: readonly number[], told: readonly number[]): string | undefined {
+function refusal(
+  r: V2Response,
+  expected: readonly number[],
+  told: readonly number[],
+): string | undefined {
   if (told.includes(r.status)) return textOf(fieldOf(bodyJson(r), 'message'));
   return expected.includes(r.status) ? undefined : `unexpected status code ${r.status}`;
 }
 
-type Asked = { readonly ok: true; readonly client: Client; readonly response: V2Response } | { readonly ok: false; readonly text: string };
+type Asked =
+  | { readonly ok: true; readonly client: Client; readonly response: V2Response }
+  | { readonly ok: false; readonly text: string };
 
 /** Asks the cluster; the text says why there is no answer. */
 function* ask(
@@ -67,18 +80,26 @@ function* ask(
   const result = yield* send(ctx, client, request);
   if (!result.ok) return { ok: false, text: failureText(result.failure) };
   const text = refusal(result.response, expected, told);
-  return text === undefined ? { ok: true, client: result.client, response: result.response } : { ok: false, text };
+  return text === undefined
+    ? { ok: true, client: result.client, response: result.response }
+    : { ok: false, text };
 }
 
 const MEMBERS: V2Request = { method: 'GET', target: '/v2/members' };
-const membersOf = (r: V2Response): readonly Member[] => itemsOf(fieldOf(bodyJson(r), 'members')).map(readMember);
+const membersOf = (r: V2Response): readonly Member[] =>
+  itemsOf(fieldOf(bodyJson(r), 'members')).map(readMember);
 
 function* list(ctx: ScriptContext): Script {
   if (ctx.args.length !== 0) return stop(1, 'No arguments accepted\n');
   const client = yield* newClient(ctx);
   const members = yield* ask(ctx, client, MEMBERS, [200]);
   if (!members.ok) return stop(1, `${members.text}\n`);
-  const leader = yield* ask(ctx, members.client, { method: 'GET', target: '/v2/members/leader' }, [200]);
+  const leader = yield* ask(
+    ctx,
+    members.client,
+    { method: 'GET', target: '/v2/members/leader' },
+    [200],
+  );
   if (!leader.ok) return stop(1, `Failed to get leader:  ${leader.text}\n`);
   const leaderId = readMember(bodyJson(leader.response)).id;
   for (const m of membersOf(members.response))
@@ -93,24 +114,37 @@ function* list(ctx: ScriptContext): Script {
 /** The body that names peer URLs, or the end of the command because one is none. */
 function urlsBody(urls: readonly string[]): string {
   const problem = urlProblem(urls);
-  return problem === undefined ? `{"peerURLs":${goStrings(urls.toSorted())}}` : stop(1, `${problem}\n`);
+  return problem === undefined
+    ? `{"peerURLs":${goStrings(urls.toSorted())}}`
+    : stop(1, `${problem}\n`);
 }
 
 const JSON_TYPE = 'application/json';
 
 function* add(ctx: ScriptContext): Script {
   const [name, url] = ctx.args;
-  if (name === undefined || url === undefined || ctx.args.length !== 2) return stop(1, 'Provide a name and a single member peerURL\n');
+  if (name === undefined || url === undefined || ctx.args.length !== 2)
+    return stop(1, 'Provide a name and a single member peerURL\n');
   const client = yield* newClient(ctx);
   const body = urlsBody([url]);
-  const added = yield* ask(ctx, client, { method: 'POST', target: '/v2/members', contentType: JSON_TYPE, body }, [201], [409]);
+  const added = yield* ask(
+    ctx,
+    client,
+    { method: 'POST', target: '/v2/members', contentType: JSON_TYPE, body },
+    [201],
+    [409],
+  );
   if (!added.ok) return stop(1, `${added.text}\n`);
   const { id } = readMember(bodyJson(added.response));
   ctx.stdout(`Added member named ${name} with ID ${id} to cluster\n\n`);
   const members = yield* ask(ctx, added.client, MEMBERS, [200]);
   if (!members.ok) return stop(1, `${members.text}\n`);
-  const cluster = membersOf(members.response).flatMap((m) => m.peerURLs.map((u) => `${m.id === id ? name : m.name}=${u}`));
-  ctx.stdout(`ETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${cluster.join(',')}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`);
+  const cluster = membersOf(members.response).flatMap((m) =>
+    m.peerURLs.map((u) => `${m.id === id ? name : m.name}=${u}`),
+  );
+  ctx.stdout(
+    `ETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${cluster.join(',')}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`,
+  );
   return exit();
 }
 
@@ -119,11 +153,17 @@ function* remove(ctx: ScriptContext): Script {
   if (id === undefined || ctx.args.length !== 1) return stop(1, 'Provide a single member ID\n');
   const client = yield* newClient(ctx);
   const members = yield* ask(ctx, client, MEMBERS, [200]);
-  if (!members.ok) return stop(1, `Error while verifying ID against known members: ${members.text}\n`);
-  if (!membersOf(members.response).some((m) => m.id === id)) return stop(1, `Couldn't find a member in the cluster with an ID of ${id}.\n`);
+  if (!members.ok)
+    return stop(1, `Error while verifying ID against known members: ${members.text}\n`);
+  if (!membersOf(members.response).some((m) => m.id === id))
+    return stop(1, `Couldn't find a member in the cluster with an ID of ${id}.\n`);
   const target = `/v2/members/${encodeUriBytes(id)}`;
   const removed = yield* ask(ctx, members.client, { method: 'DELETE', target }, [204, 410]);
-  if (!removed.ok) return stop(1, `Received an error trying to remove member ${id}: ${removed.text}`.replace(/\n?$/, '\n'));
+  if (!removed.ok)
+    return stop(
+      1,
+      `Received an error trying to remove member ${id}: ${removed.text}`.replace(/\n?$/, '\n'),
+    );
   ctx.stdout(`Removed member ${id} from cluster\n`);
   return exit();
 }
@@ -131,11 +171,20 @@ function* remove(ctx: ScriptContext): Script {
 function* update(ctx: ScriptContext): Script {
   const [id, urls] = ctx.args;
   if (id === undefined || urls === undefined || ctx.args.length !== 2)
-    return stop(1, 'Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)\n');
+    return stop(
+      1,
+      'Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)\n',
+    );
   const client = yield* newClient(ctx);
   const target = `/v2/members/${encodeUriBytes(id)}`;
   const body = urlsBody(urls.split(','));
-  const updated = yield* ask(ctx, client, { method: 'PUT', target, contentType: JSON_TYPE, body }, [204], [404, 409]);
+  const updated = yield* ask(
+    ctx,
+    client,
+    { method: 'PUT', target, contentType: JSON_TYPE, body },
+    [204],
+    [404, 409],
+  );
   if (!updated.ok) return stop(1, `${updated.text}\n`);
   ctx.stdout(`Updated member with ID ${id} in cluster\n`);
   return exit();
@@ -154,11 +203,23 @@ function* health(ctx: ScriptContext): Script {
 const onOther =
   (ctx: ScriptContext): OnOther =>
   (answer) => {
-    if (answer.type === 'signal') stop(flagBool(ctx, 'forever') && answer.signal === 'INT' ? 0 : answer.signal === 'INT' ? 130 : 143, '');
+    if (answer.type === 'signal')
+      stop(
+        flagBool(ctx, 'forever') && answer.signal === 'INT'
+          ? 0
+          : answer.signal === 'INT'
+            ? 130
+            : 143,
+        '',
+      );
   };
 
 /** Asks a member for its health, one of its URLs after the other. */
-function* memberHealth(ctx: ScriptContext, member: Member, { offer }: Client): Generator<IoRequest, boolean, IoResult> {
+function* memberHealth(
+  ctx: ScriptContext,
+  member: Member,
+  { offer }: Client,
+): Generator<IoRequest, boolean, IoResult> {
   if (member.clientURLs.length === 0) {
     ctx.stdout(`member ${member.id} is unreachable: no available published client urls\n`);
     return false;
@@ -168,22 +229,36 @@ function* memberHealth(ctx: ScriptContext, member: Member, { offer }: Client): G
     if (parsed.type === 'error') continue;
     const request: V2Request = { method: 'GET', target: '/health' };
     // No limit: a member that is frozen holds the whole check up, as the real one does.
-    const options = { offer, authorization: '', headMicros: 0, totalMicros: 0, onOther: onOther(ctx) };
+    const options = {
+      offer,
+      authorization: '',
+      headMicros: 0,
+      totalMicros: 0,
+      onOther: onOther(ctx),
+    };
     const outcome = yield* exchange(ctx, parsed.endpoint, request, options);
     const json = outcome.type === 'response' ? parseJson(fromUtf8(outcome.body)) : undefined;
     if (json === undefined) {
       const { address } = parsed.endpoint;
       const why =
-        outcome.type === 'refused' ? `dial tcp ${address.replace(/^localhost:/, '127.0.0.1:')}: connect: connection refused` : 'EOF';
-      ctx.stdout(`failed to check the health of member ${member.id} on ${url}: Get "${url}/health": ${why}\n`);
+        outcome.type === 'refused'
+          ? `dial tcp ${address.replace(/^localhost:/, '127.0.0.1:')}: connect: connection refused`
+          : 'EOF';
+      ctx.stdout(
+        `failed to check the health of member ${member.id} on ${url}: Get "${url}/health": ${why}\n`,
+      );
       continue;
     }
     const value = fieldOf(json, 'health');
     const healthy = value === 'true' || value === true;
-    ctx.stdout(`member ${member.id} is ${healthy ? '' : 'un'}healthy: got ${healthy ? '' : 'un'}healthy result from ${url}\n`);
+    ctx.stdout(
+      `member ${member.id} is ${healthy ? '' : 'un'}healthy: got ${healthy ? '' : 'un'}healthy result from ${url}\n`,
+    );
     return healthy;
   }
-  ctx.stdout(`member ${member.id} is unreachable: [${member.clientURLs.join(' ')}] are all unreachable\n`);
+  ctx.stdout(
+    `member ${member.id} is unreachable: [${member.clientURLs.join(' ')}] are all unreachable\n`,
+  );
   return false;
 }
 
@@ -207,7 +282,8 @@ function* healthCheck(ctx: ScriptContext, data: Serializable): Script {
   ctx.timer(CHECK_TIMER, CHECK_MICROS);
   for (;;) {
     const answer = yield { type: 'next', lines: false };
-    if (answer.type === 'timer' && answer.timer === CHECK_TIMER) return enterPhase('v2 cluster-health check', result.client);
+    if (answer.type === 'timer' && answer.timer === CHECK_TIMER)
+      return enterPhase('v2 cluster-health check', result.client);
     onOther(ctx)(answer);
   }
 }
@@ -216,7 +292,14 @@ export const healthCommand: V2Command = {
   name: 'cluster-health',
   use: '',
   short: 'asks every member whether it is well',
-  flags: [{ names: ['forever', 'f'], type: 'bool', fallback: 'false', usage: 'again every 10 seconds until Ctrl-C' }],
+  flags: [
+    {
+      names: ['forever', 'f'],
+      type: 'bool',
+      fallback: 'false',
+      usage: 'again every 10 seconds until Ctrl-C',
+    },
+  ],
   run: health,
 };
 
@@ -229,7 +312,13 @@ export const memberCommand: V2Command = {
     { name: 'list', use: '', short: 'lists the members', flags: [], run: list },
     { name: 'add', use: '<name> <peerURL>', short: 'announces a new member', flags: [], run: add },
     { name: 'remove', use: '<memberID>', short: 'takes a member out', flags: [], run: remove },
-    { name: 'update', use: '<memberID> <peerURLs>', short: 'changes where a member is reached by its peers', flags: [], run: update },
+    {
+      name: 'update',
+      use: '<memberID> <peerURLs>',
+      short: 'changes where a member is reached by its peers',
+      flags: [],
+      run: update,
+    },
   ],
 };
 

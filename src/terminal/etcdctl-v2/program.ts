@@ -18,13 +18,23 @@ const text = (names: readonly string[], usage: string, fallback = '', env?: stri
   usage,
   ...(env === undefined ? {} : { env }),
 });
-const on = (names: readonly string[], usage: string): V2Flag => ({ names, type: 'bool', fallback: 'false', usage });
+const on = (names: readonly string[], usage: string): V2Flag => ({
+  names,
+  type: 'bool',
+  fallback: 'false',
+  usage,
+});
 
 const GLOBALS: readonly V2Flag[] = [
   on(['debug'], 'show each request as a curl command'),
   on(['no-sync'], 'ask the given endpoints only, not those that the members publish'),
   text(['output', 'o'], 'how answers are printed: simple, extended or json', 'simple'),
-  text(['discovery-srv', 'D'], 'find the endpoints by SRV records (there is no name service here)', '', 'ETCDCTL_DISCOVERY_SRV'),
+  text(
+    ['discovery-srv', 'D'],
+    'find the endpoints by SRV records (there is no name service here)',
+    '',
+    'ETCDCTL_DISCOVERY_SRV',
+  ),
   on(['insecure-discovery'], 'accepted and without effect'),
   text(['peers', 'C'], 'an older name of --endpoints', '', 'ETCDCTL_PEERS'),
   text(['endpoint'], 'an older name of --endpoints', '', 'ETCDCTL_ENDPOINT'),
@@ -37,9 +47,24 @@ const GLOBALS: readonly V2Flag[] = [
   text(['cert-file'], 'file of a certificate to show to the server', '', 'ETCDCTL_CERT_FILE'),
   text(['key-file'], 'file of its key', '', 'ETCDCTL_KEY_FILE'),
   text(['ca-file'], 'file of the authorities whose servers are trusted', '', 'ETCDCTL_CA_FILE'),
-  text(['username', 'u'], 'log in as name[:password]; asks for the password if it is not there', '', 'ETCDCTL_USERNAME'),
-  { names: ['timeout'], type: 'duration', fallback: '2s', usage: 'how long a member may take to begin its answer' },
-  { names: ['total-timeout'], type: 'duration', fallback: '5s', usage: 'how long a command may take, a watch excepted' },
+  text(
+    ['username', 'u'],
+    'log in as name[:password]; asks for the password if it is not there',
+    '',
+    'ETCDCTL_USERNAME',
+  ),
+  {
+    names: ['timeout'],
+    type: 'duration',
+    fallback: '2s',
+    usage: 'how long a member may take to begin its answer',
+  },
+  {
+    names: ['total-timeout'],
+    type: 'duration',
+    fallback: '5s',
+    usage: 'how long a command may take, a watch excepted',
+  },
 ];
 
 /** Copies a member's files; members' disks are not the machine's, so there is nothing that it could read. */
@@ -67,9 +92,19 @@ const backupCommand: V2Command = {
   run: backup,
 };
 
-const COMMANDS: readonly V2Command[] = [backupCommand, healthCommand, ...keyCommands, ...watchCommands, memberCommand, ...authCommands];
+const COMMANDS: readonly V2Command[] = [
+  backupCommand,
+  healthCommand,
+  ...keyCommands,
+  ...watchCommands,
+  memberCommand,
+  ...authCommands,
+];
 
-function phases(commands: readonly V2Command[], prefix: string): readonly (readonly [string, Phase])[] {
+function phases(
+  commands: readonly V2Command[],
+  prefix: string,
+): readonly (readonly [string, Phase])[] {
   return commands.flatMap((c) => [
     ...(c.run === undefined ? [] : [[`${prefix} ${c.name}`, c.run] as const]),
     ...phases(c.children ?? [], `${prefix} ${c.name}`),
@@ -86,7 +121,12 @@ export const V2_PHASES: ReadonlyMap<string, Phase> = new Map<string, Phase>([
 /** What a command line of etcdctl for v2 comes to: a command to launch, or something to say. */
 export type V2Start =
   | { readonly type: 'launch'; readonly launch: Launch }
-  | { readonly type: 'say'; readonly stdout: string; readonly stderr: string; readonly code: number };
+  | {
+      readonly type: 'say';
+      readonly stdout: string;
+      readonly stderr: string;
+      readonly code: number;
+    };
 
 /** @param version the release, such as 3.4.23 */
 export function startV2(start: ProgramStart, version: string): V2Start {

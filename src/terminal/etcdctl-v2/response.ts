@@ -4,10 +4,18 @@ import { goJsonString } from '#etcd/api/json/encode.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { flagString, stop, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { V2Response } from '#terminal/etcdctl-v2/client.ts';
-import { fieldOf, itemsOf, numberOf, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
+import {
+  fieldOf,
+  itemsOf,
+  numberOf,
+  parseJson,
+  textOf,
+  type JsonValue,
+} from '#terminal/etcdctl-v2/json.ts';
 
 /** The exit status where an argument is missing: 3.5's numbers are those of its other commands. */
-export const badArguments = (ctx: ScriptContext): number => (ctx.start.profile === '3.4.23' ? 1 : 128);
+export const badArguments = (ctx: ScriptContext): number =>
+  ctx.start.profile === '3.4.23' ? 1 : 128;
 
 export interface Node {
   readonly key: string;
@@ -42,7 +50,8 @@ function readNode(value: JsonValue): Node {
   };
 }
 
-const INVALID_JSON = 'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
+const INVALID_JSON =
+  'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
 
 /** Reads an answer; etcd's error, or something that is no answer of etcd's, ends the command. */
 export function readKeysResponse(r: V2Response): KeysResponse {
@@ -50,7 +59,10 @@ export function readKeysResponse(r: V2Response): KeysResponse {
   if (json === undefined) return stop(4, `Error:  ${INVALID_JSON}\n`);
   if (r.status !== 200 && r.status !== 201) {
     const [code, index] = [numberOf(fieldOf(json, 'errorCode')), numberOf(fieldOf(json, 'index'))];
-    return stop(4, `Error:  ${code}: ${textOf(fieldOf(json, 'message'))} (${textOf(fieldOf(json, 'cause'))}) [${index}]\n`);
+    return stop(
+      4,
+      `Error:  ${code}: ${textOf(fieldOf(json, 'message'))} (${textOf(fieldOf(json, 'cause'))}) [${index}]\n`,
+    );
   }
   const prev = fieldOf(json, 'prevNode');
   return {
@@ -65,7 +77,9 @@ function nodeJson(node: Node): string {
   const parts = [`"key":${goJsonString(node.key)}`];
   if (node.dir) parts.push('"dir":true');
   parts.push(`"value":${goJsonString(node.value)}`);
-  parts.push(`"nodes":${node.nodes.length === 0 ? 'null' : `[${node.nodes.map(nodeJson).join(',')}]`}`);
+  parts.push(
+    `"nodes":${node.nodes.length === 0 ? 'null' : `[${node.nodes.map(nodeJson).join(',')}]`}`,
+  );
   parts.push(`"createdIndex":${node.createdIndex}`, `"modifiedIndex":${node.modifiedIndex}`);
   if (node.expiration !== '') parts.push(`"expiration":${goJsonString(node.expiration)}`);
   if (node.ttl !== 0) parts.push(`"ttl":${node.ttl}`);

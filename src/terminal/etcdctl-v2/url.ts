@@ -12,22 +12,30 @@ export type Endpoint = {
   readonly address: string;
 };
 
-export type EndpointResult = { readonly type: 'ok'; readonly endpoint: Endpoint } | { readonly type: 'error'; readonly message: string };
+export type EndpointResult =
+  | { readonly type: 'ok'; readonly endpoint: Endpoint }
+  | { readonly type: 'error'; readonly message: string };
 
 /**
  * Reads an endpoint. A bare `host:port` is a URL without a scheme for a name, and none at all for a number, as in Go.
  */
 export function parseEndpoint(text: string): EndpointResult {
-  const error = (why: string): EndpointResult => ({ type: 'error', message: `parse ${goQuote(text)}: ${why}` });
+  const error = (why: string): EndpointResult => ({
+    type: 'error',
+    message: `parse ${goQuote(text)}: ${why}`,
+  });
   if (text.startsWith(':')) return error('missing protocol scheme');
   const scheme = /^([a-zA-Z][a-zA-Z0-9+.-]*):/.exec(text)?.[1];
-  if (scheme === undefined && /^[^/]*:/.test(text)) return error('first path segment in URL cannot contain colon');
+  if (scheme === undefined && /^[^/]*:/.test(text))
+    return error('first path segment in URL cannot contain colon');
   const full = scheme === undefined ? `http://${text}` : text;
   const match = /^[^:]+:\/\/([^/?#]*)/.exec(full);
   const authority = match?.[1]?.replace(/^.*@/, '') ?? '';
   const port = /:([^:\]]*)$/.exec(authority)?.[1];
-  if (port !== undefined && !/^\d*$/.test(port)) return error(`invalid port ${goQuote(`:${port}`)} after host`);
-  const host = port === undefined ? authority : authority.slice(0, authority.length - port.length - 1);
+  if (port !== undefined && !/^\d*$/.test(port))
+    return error(`invalid port ${goQuote(`:${port}`)} after host`);
+  const host =
+    port === undefined ? authority : authority.slice(0, authority.length - port.length - 1);
   return {
     type: 'ok',
     endpoint: {
@@ -49,7 +57,8 @@ const escapeBytes = (text: string, keep: RegExp): string => {
 
 /** A path as Go writes it in a URL. */
 export const escapePath = (path: string): string => escapeBytes(path, /[A-Za-z0-9\-_.~$&+,/:;=@]/);
-const escapeQuery = (text: string): string => escapeBytes(text, /[A-Za-z0-9\-_.~ ]/).replaceAll(' ', '+');
+const escapeQuery = (text: string): string =>
+  escapeBytes(text, /[A-Za-z0-9\-_.~ ]/).replaceAll(' ', '+');
 
 /** Go's url.Values.Encode: sorted by name. */
 export const encodeValues = (values: Readonly<Record<string, string>>): string =>

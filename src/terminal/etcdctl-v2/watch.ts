@@ -15,8 +15,19 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import type { V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
-import { failKeys, newClient, send, type Client, type OnOther } from '#terminal/etcdctl-v2/client.ts';
-import { badArguments, printResponse, readKeysResponse, type KeysResponse } from '#terminal/etcdctl-v2/response.ts';
+import {
+  failKeys,
+  newClient,
+  send,
+  type Client,
+  type OnOther,
+} from '#terminal/etcdctl-v2/client.ts';
+import {
+  badArguments,
+  printResponse,
+  readKeysResponse,
+  type KeysResponse,
+} from '#terminal/etcdctl-v2/response.ts';
 import { encodeValues, escapePath, keyPath } from '#terminal/etcdctl-v2/url.ts';
 
 /** A watch under way; plain data. `command` is empty for a plain watch. */
@@ -36,7 +47,8 @@ const onOther =
   (answer) => {
     if (answer.type === 'signal') stop(answer.signal === 'INT' ? 0 : 143, '');
     // How the command ends is no matter, only that it began.
-    if (answer.type === 'child' && answer.event.type === 'failed') stop(1, childError(command[0] ?? '', answer.event) ?? '');
+    if (answer.type === 'child' && answer.event.type === 'failed')
+      stop(1, childError(command[0] ?? '', answer.event) ?? '');
   };
 
 /** The next event, after as many polls as it takes: a member that goes away in peace answers with nothing. */
@@ -45,13 +57,23 @@ function* nextEvent(
   w: Watching,
 ): Generator<IoRequest, { readonly client: Client; readonly response: KeysResponse }, IoResult> {
   let { client } = w;
-  const query = encodeValues({ recursive: String(flagBool(ctx, 'recursive')), wait: 'true', waitIndex: w.index });
+  const query = encodeValues({
+    recursive: String(flagBool(ctx, 'recursive')),
+    wait: 'true',
+    waitIndex: w.index,
+  });
   for (;;) {
     const target = `${escapePath(keyPath(w.key))}?${query}`;
-    const result = yield* send(ctx, client, { method: 'GET', target, endless: true }, onOther(w.command));
+    const result = yield* send(
+      ctx,
+      client,
+      { method: 'GET', target, endless: true },
+      onOther(w.command),
+    );
     if (!result.ok) return failKeys(SERVER_ERROR, result.failure);
     client = result.client;
-    if (result.response.body.length > 0 || result.response.status !== 200) return { client, response: readKeysResponse(result.response) };
+    if (result.response.body.length > 0 || result.response.status !== 200)
+      return { client, response: readKeysResponse(result.response) };
   }
 }
 
@@ -65,13 +87,23 @@ function* watch(ctx: ScriptContext): Script {
   const client = yield* newClient(ctx);
   const [key] = ctx.args;
   if (key === undefined) return stop(badArguments(ctx), 'Error:  key required\n');
-  return enterPhase('v2 watch next', { client, key, index: firstIndex(ctx), command: [], children: 0 } satisfies Watching);
+  return enterPhase('v2 watch next', {
+    client,
+    key,
+    index: firstIndex(ctx),
+    command: [],
+    children: 0,
+  } satisfies Watching);
 }
 
 function* watchNext(ctx: ScriptContext, data: Serializable): Script {
   const w = data as Watching; // only watch and this phase enter it
   const { client, response } = yield* nextEvent(ctx, w);
-  const again = enterPhase('v2 watch next', { ...w, client, index: String(response.node.modifiedIndex + 1) });
+  const again = enterPhase('v2 watch next', {
+    ...w,
+    client,
+    index: String(response.node.modifiedIndex + 1),
+  });
   if (response.node.dir) return again;
   if (flagBool(ctx, 'recursive')) ctx.stdout(`[${response.action}] ${response.node.key}\n`);
   printResponse(ctx, response);
@@ -89,9 +121,16 @@ function keyAndCommand(args: readonly string[]): readonly [string, readonly stri
 
 function* execWatch(ctx: ScriptContext): Script {
   const client = yield* newClient(ctx);
-  if (ctx.args.length < 2) return stop(badArguments(ctx), 'Error:  key and command to exec required\n');
+  if (ctx.args.length < 2)
+    return stop(badArguments(ctx), 'Error:  key and command to exec required\n');
   const [key, command] = keyAndCommand(ctx.args);
-  return enterPhase('v2 exec-watch next', { client, key, index: firstIndex(ctx), command, children: 0 } satisfies Watching);
+  return enterPhase('v2 exec-watch next', {
+    client,
+    key,
+    index: firstIndex(ctx),
+    command,
+    children: 0,
+  } satisfies Watching);
 }
 
 function* execWatchNext(ctx: ScriptContext, data: Serializable): Script {
@@ -114,7 +153,12 @@ function* execWatchNext(ctx: ScriptContext, data: Serializable): Script {
   return enterPhase('v2 exec-watch next', { ...next, children });
 }
 
-const AFTER: V2Flag = { names: ['after-index'], type: 'int', fallback: '0', usage: 'begin after this index' };
+const AFTER: V2Flag = {
+  names: ['after-index'],
+  type: 'int',
+  fallback: '0',
+  usage: 'begin after this index',
+};
 
 export const watchCommands: readonly V2Command[] = [
   {
@@ -124,7 +168,12 @@ export const watchCommands: readonly V2Command[] = [
     flags: [
       { names: ['forever', 'f'], type: 'bool', fallback: 'false', usage: 'go on until Ctrl-C' },
       AFTER,
-      { names: ['recursive', 'r'], type: 'bool', fallback: 'false', usage: 'changes below the key too' },
+      {
+        names: ['recursive', 'r'],
+        type: 'bool',
+        fallback: 'false',
+        usage: 'changes below the key too',
+      },
     ],
     run: watch,
   },
@@ -132,9 +181,20 @@ export const watchCommands: readonly V2Command[] = [
     name: 'exec-watch',
     use: '<key> <command> [args...]',
     short: 'runs a command at each change of a key',
-    flags: [AFTER, { names: ['recursive', 'r'], type: 'bool', fallback: 'false', usage: 'changes below the key too' }],
+    flags: [
+      AFTER,
+      {
+        names: ['recursive', 'r'],
+        type: 'bool',
+        fallback: 'false',
+        usage: 'changes below the key too',
+      },
+    ],
     run: execWatch,
   },
 ];
 
-export const watchPhases = { 'v2 watch next': watchNext, 'v2 exec-watch next': execWatchNext } as const;
+export const watchPhases = {
+  'v2 watch next': watchNext,
+  'v2 exec-watch next': execWatchNext,
+} as const;

@@ -41,11 +41,18 @@ export type Invocation =
       readonly dash: number;
     }
   /** Print the help of a command; `stderr` follows it. */
-  | { readonly type: 'help'; readonly path: readonly string[]; readonly stderr: string; readonly code: number }
+  | {
+      readonly type: 'help';
+      readonly path: readonly string[];
+      readonly stderr: string;
+      readonly code: number;
+    }
   | { readonly type: 'error'; readonly stderr: string; readonly code: number };
 
 const isBoolean = (name: string, flags: readonly FlagSpec[]): boolean =>
-  flags.some((f) => (f.name === name || f.shorthand === name) && f.type === 'bool') || name === 'help' || name === 'h';
+  flags.some((f) => (f.name === name || f.shorthand === name) && f.type === 'bool') ||
+  name === 'help' ||
+  name === 'h';
 
 /** Index of the first word that is neither a flag nor the value of one; -1 if there is none. */
 function firstArgument(words: readonly string[], flags: readonly FlagSpec[]): number {
@@ -71,7 +78,11 @@ function findChild(command: Command, name: string): Command | undefined {
 }
 
 /** Walks down from the root. */
-export function resolve(root: Command, words: readonly string[], globals: readonly FlagSpec[]): Invocation {
+export function resolve(
+  root: Command,
+  words: readonly string[],
+  globals: readonly FlagSpec[],
+): Invocation {
   let command = root;
   let rest = words;
   const path: string[] = [];
@@ -79,7 +90,11 @@ export function resolve(root: Command, words: readonly string[], globals: readon
     const at = firstArgument(rest, globals);
     const name = at < 0 ? undefined : rest[at];
     // `help` is a command like others: `h` is enough for it, as no other begins so.
-    const isHelp = name !== undefined && name !== '' && 'help'.startsWith(name) && findChild(command, name) === undefined;
+    const isHelp =
+      name !== undefined &&
+      name !== '' &&
+      'help'.startsWith(name) &&
+      findChild(command, name) === undefined;
     if (isHelp && path.length === 0) return helpOn(root, rest.slice(at + 1), globals);
     if (name === '' && rest.length > 1) {
       rest = rest.filter((_, i) => i !== at); // passed over, as cobra does
@@ -99,13 +114,25 @@ export function resolve(root: Command, words: readonly string[], globals: readon
   if (parsed.help || command.run === undefined) return { type: 'help', path, stderr: '', code: 0 };
   const [extra] = parsed.args;
   if (command.takesNone === true && extra !== undefined)
-    return problemWithFlags(path, `unknown command "${extra}" for "${[root.name, ...path].join(' ')}"`);
-  const missing = command.flags.filter(({ name, isRequired }) => isRequired === true && !parsed.changed.includes(name));
+    return problemWithFlags(
+      path,
+      `unknown command "${extra}" for "${[root.name, ...path].join(' ')}"`,
+    );
+  const missing = command.flags.filter(
+    ({ name, isRequired }) => isRequired === true && !parsed.changed.includes(name),
+  );
   if (missing.length > 0) {
     const names = missing.map(({ name }) => `"${name}"`).sort();
     return problemWithFlags(path, `required flag(s) ${names.join(', ')} not set`);
   }
-  return { type: 'run', path, args: parsed.args, flags: parsed.values, changed: parsed.changed, dash: parsed.dash };
+  return {
+    type: 'run',
+    path,
+    args: parsed.args,
+    flags: parsed.values,
+    changed: parsed.changed,
+    dash: parsed.dash,
+  };
 }
 
 /** What cobra says of flags, before the usage and again behind it. */
@@ -120,14 +147,20 @@ function helpOn(root: Command, given: readonly string[], globals: readonly FlagS
   const parsed = parseFlags(given, globals, true);
   if (parsed.type === 'error') return problemWithFlags(['help'], parsed.message);
   const words = parsed.args;
-  if (parsed.help || (words.length === 1 && words[0] === 'help')) return { type: 'help', path: [], stderr: '', code: 0 };
+  if (parsed.help || (words.length === 1 && words[0] === 'help'))
+    return { type: 'help', path: [], stderr: '', code: 0 };
   let command = root;
   const path: string[] = [];
   for (const word of words) {
     const child = findChild(command, word);
     if (child === undefined) {
       if (path.length > 0) break;
-      return { type: 'help', path: [], stderr: `Unknown help topic [${words.map((w) => `\`${w}\``).join(' ')}]\n`, code: 0 };
+      return {
+        type: 'help',
+        path: [],
+        stderr: `Unknown help topic [${words.map((w) => `\`${w}\``).join(' ')}]\n`,
+        code: 0,
+      };
     }
     path.push(child.name);
     command = child;
@@ -137,11 +170,18 @@ function helpOn(root: Command, given: readonly string[], globals: readonly FlagS
 
 function unknownCommand(root: Command, name: string): Invocation {
   const near = (root.children ?? []).filter(
-    (c) => editDistance(c.name.toLowerCase(), name.toLowerCase()) <= 2 || c.name.toLowerCase().startsWith(name.toLowerCase()),
+    (c) =>
+      editDistance(c.name.toLowerCase(), name.toLowerCase()) <= 2 ||
+      c.name.toLowerCase().startsWith(name.toLowerCase()),
   );
-  const hint = near.length === 0 ? '' : `\n\nDid you mean this?\n${near.map((c) => `\t${c.name}\n`).join('')}`;
+  const hint =
+    near.length === 0 ? '' : `\n\nDid you mean this?\n${near.map((c) => `\t${c.name}\n`).join('')}`;
   const message = `unknown command "${name}" for "${root.name}"${hint}`;
-  return { type: 'error', stderr: `Error: ${message}\nRun '${root.name} --help' for usage.\nError: ${message}\n`, code: 1 };
+  return {
+    type: 'error',
+    stderr: `Error: ${message}\nRun '${root.name} --help' for usage.\nError: ${message}\n`,
+    code: 1,
+  };
 }
 
 /** Levenshtein distance. */
@@ -150,7 +190,13 @@ function editDistance(a: string, b: string): number {
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
     for (let j = 1; j <= b.length; j++)
-      next.push(Math.min((row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1, (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1)));
+      next.push(
+        Math.min(
+          (row[j] ?? 0) + 1,
+          (next[j - 1] ?? 0) + 1,
+          (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1),
+        ),
+      );
     row = next;
   }
   return row[b.length] ?? 0;
@@ -164,7 +210,10 @@ export function commandAt(root: Command, path: readonly string[]): Command | und
 }
 
 /** Every phase by its name: a command's first phase has the name of its path. */
-export function collectPhases(root: Command, prefix: readonly string[] = []): ReadonlyMap<string, Phase> {
+export function collectPhases(
+  root: Command,
+  prefix: readonly string[] = [],
+): ReadonlyMap<string, Phase> {
   const out = new Map<string, Phase>();
   for (const child of root.children ?? []) {
     const path = [...prefix, child.name];

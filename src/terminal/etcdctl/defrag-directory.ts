@@ -5,7 +5,15 @@
 
 import { file } from '#terminal/etcdctl/file-ask.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
-import { exit, Exit, flagString, stop, type Script, type ScriptContext, fail } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  flagString,
+  stop,
+  type Script,
+  type ScriptContext,
+  fail,
+} from '#terminal/etcdctl/script.ts';
 import { isFrom } from '#base/etcd-version.ts';
 
 export const DATA_DIR: FlagSpec = {
@@ -20,9 +28,17 @@ export function* defragDirectory(ctx: ScriptContext): Script {
   const dir = flagString(ctx, 'data-dir');
   const found = yield* file({ type: 'list', path: `${dir}/member/snap` });
   if (found.type === 'error' && isFrom(ctx.start.profile, '3.6'))
-    return fail(Exit.Error, `Failed to defragment etcd data[${dir}] (stat ${dir}/member/snap/db: ${found.message})`);
+    return fail(
+      Exit.Error,
+      `Failed to defragment etcd data[${dir}] (stat ${dir}/member/snap/db: ${found.message})`,
+    );
   if (found.type === 'error')
-    return stop(Exit.Error, `Failed to defragment etcd data[${dir}] (open ${dir}/member/snap/db: ${found.message})\n`);
-  ctx.stderr('A data directory has no free pages here. Where etcd frees space is in a running member: etcdctl defrag.\n');
+    return stop(
+      Exit.Error,
+      `Failed to defragment etcd data[${dir}] (open ${dir}/member/snap/db: ${found.message})\n`,
+    );
+  ctx.stderr(
+    'A data directory has no free pages here. Where etcd frees space is in a running member: etcdctl defrag.\n',
+  );
   return exit();
 }

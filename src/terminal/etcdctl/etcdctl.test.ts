@@ -18,14 +18,34 @@ import {
   WatchRequest,
   WatchResponse,
 } from '#etcd/api/gen/rpc.ts';
-import { AuthService, ClusterService, KVService, LeaseService, MaintenanceService, WatchService } from '#etcd/api/rpc.ts';
+import {
+  AuthService,
+  ClusterService,
+  KVService,
+  LeaseService,
+  MaintenanceService,
+  WatchService,
+} from '#etcd/api/rpc.ts';
 import { etcdctl } from '#terminal/etcdctl-program.ts';
 import { ok, ScriptedRun, type Answer, type Handler } from '#terminal/testing/scripted-server.ts';
 
-const header = { clusterId: 14841639068965178418n, memberId: 10276657743932975437n, revision: 5n, raftTerm: 2n };
-const HEADER_JSON = '"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":5,"raft_term":2';
+const header = {
+  clusterId: 14841639068965178418n,
+  memberId: 10276657743932975437n,
+  revision: 5n,
+  raftTerm: 2n,
+};
+const HEADER_JSON =
+  '"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":5,"raft_term":2';
 const kv = (key: string, value: string, more: Partial<KeyValue> = {}): KeyValue =>
-  KeyValue.create({ key: utf8(key), value: utf8(value), createRevision: 2n, modRevision: 5n, version: 3n, ...more });
+  KeyValue.create({
+    key: utf8(key),
+    value: utf8(value),
+    createRevision: 2n,
+    modRevision: 5n,
+    version: 3n,
+    ...more,
+  });
 const silence: Answer = { type: 'silence' };
 const only =
   (path: string, answer: (body: Bytes) => Answer): Handler =>
@@ -35,12 +55,21 @@ const run = (
   line: string,
   handler: Handler = () => silence,
   options: { env?: Record<string, string>; profile?: string } = {},
-): ScriptedRun => new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, options).settle();
-const outcome = (r: ScriptedRun): readonly [number | undefined, string, string] => [r.code, r.stdout, r.stderr];
-const alarms = (list: AlarmResponse['alarms']): Answer => ok(MaintenanceService.Alarm, AlarmResponse.create({ header, alarms: list }));
+): ScriptedRun =>
+  new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, options).settle();
+const outcome = (r: ScriptedRun): readonly [number | undefined, string, string] => [
+  r.code,
+  r.stdout,
+  r.stderr,
+];
+const alarms = (list: AlarmResponse['alarms']): Answer =>
+  ok(MaintenanceService.Alarm, AlarmResponse.create({ header, alarms: list }));
 const range = only(KVService.Range.path, (body) => {
   const r = RangeRequest.decode(body);
-  return ok(KVService.Range, RangeResponse.create({ header, kvs: [kv('foo', r.keysOnly ? '' : 'bar')], count: 1n }));
+  return ok(
+    KVService.Range,
+    RangeResponse.create({ header, kvs: [kv('foo', r.keysOnly ? '' : 'bar')], count: 1n }),
+  );
 });
 
 describe('formats', () => {
@@ -48,7 +77,11 @@ describe('formats', () => {
     expect(outcome(run('get foo', range))).toEqual([0, 'foo\nbar\n', '']);
     expect(outcome(run('get foo --print-value-only', range))).toEqual([0, 'bar\n', '']);
     expect(outcome(run('get foo --keys-only', range))).toEqual([0, 'foo\n\n', '']);
-    expect(outcome(run('get foo --hex', range))).toEqual([0, '\\x66\\x6f\\x6f\n\\x62\\x61\\x72\n', '']);
+    expect(outcome(run('get foo --hex', range))).toEqual([
+      0,
+      '\\x66\\x6f\\x6f\n\\x62\\x61\\x72\n',
+      '',
+    ]);
     expect(outcome(run('get foo -w json', range))).toEqual([
       0,
       `{"header":{${HEADER_JSON}},"kvs":[{"key":"Zm9v","create_revision":2,"mod_revision":5,"version":3,"value":"YmFy"}],"count":1}\n`,
@@ -59,15 +92,32 @@ describe('formats', () => {
       '"ClusterID" : 14841639068965178418\n"MemberID" : 10276657743932975437\n"Revision" : 5\n"RaftTerm" : 2\n"Key" : "foo"\n"CreateRevision" : 2\n"ModRevision" : 5\n"Version" : 3\n"Value" : "bar"\n"Lease" : 0\n"More" : false\n"Count" : 1\n',
       '',
     ]);
-    expect(outcome(run('get foo -w table', range))).toEqual([4, '', 'Error: table not supported as output format\n']);
-    expect(outcome(run('get foo -w xml', range))).toEqual([4, '', 'Error: unsupported output format\n']);
-    expect(outcome(run('get foo --count-only', range))).toEqual([128, '', 'Error: --count-only is only for `--write-out=fields`\n']);
+    expect(outcome(run('get foo -w table', range))).toEqual([
+      4,
+      '',
+      'Error: table not supported as output format\n',
+    ]);
+    expect(outcome(run('get foo -w xml', range))).toEqual([
+      4,
+      '',
+      'Error: unsupported output format\n',
+    ]);
+    expect(outcome(run('get foo --count-only', range))).toEqual([
+      128,
+      '',
+      'Error: --count-only is only for `--write-out=fields`\n',
+    ]);
   });
   test('put and del with what was there', () => {
-    const put = only(KVService.Put.path, () => ok(KVService.Put, PutResponse.create({ header, prevKv: kv('k', 'old') })));
+    const put = only(KVService.Put.path, () =>
+      ok(KVService.Put, PutResponse.create({ header, prevKv: kv('k', 'old') })),
+    );
     expect(outcome(run('put k v --prev-kv', put))).toEqual([0, 'OK\nk\nold\n', '']);
     const del = only(KVService.DeleteRange.path, () =>
-      ok(KVService.DeleteRange, DeleteRangeResponse.create({ header, deleted: 2n, prevKvs: [kv('a', '1'), kv('b', '2')] })),
+      ok(
+        KVService.DeleteRange,
+        DeleteRangeResponse.create({ header, deleted: 2n, prevKvs: [kv('a', '1'), kv('b', '2')] }),
+      ),
     );
     expect(outcome(run('del a c --prev-kv --range', del))).toEqual([0, '2\na\n1\nb\n2\n', '']);
     expect(run('del a c', del).stderr).toBe(
@@ -85,7 +135,9 @@ describe('formats', () => {
         isLearner: false,
       },
     ];
-    const list = only(ClusterService.MemberList.path, () => ok(ClusterService.MemberList, MemberListResponse.create({ header, members })));
+    const list = only(ClusterService.MemberList.path, () =>
+      ok(ClusterService.MemberList, MemberListResponse.create({ header, members })),
+    );
     expect(run('member list', list).stdout).toBe(
       '47a42fb96a975854, started, etcd-1, http://127.0.0.1:2380, http://127.0.0.1:2379, false\n',
     );
@@ -116,14 +168,20 @@ describe('formats', () => {
         }),
       ),
     );
-    expect(run('endpoint status', status).stdout).toBe('127.0.0.1:2379, 8e9e05c52164694d, 3.5.16, 20 kB, true, false, 2, 9, 9, \n');
+    expect(run('endpoint status', status).stdout).toBe(
+      '127.0.0.1:2379, 8e9e05c52164694d, 3.5.16, 20 kB, true, false, 2, 9, 9, \n',
+    );
   });
   test('leases', () => {
     const grant = only(LeaseService.LeaseGrant.path, () =>
       ok(LeaseService.LeaseGrant, LeaseGrantResponse.create({ header, ID: 0x1234n, TTL: 60n })),
     );
-    expect(run('lease grant 60', grant).stdout).toBe('lease 0000000000001234 granted with TTL(60s)\n');
-    expect(run('lease grant 60 -w json', grant).stdout).toBe(`{${HEADER_JSON},"ID":4660,"TTL":60,"Error":""}\n`);
+    expect(run('lease grant 60', grant).stdout).toBe(
+      'lease 0000000000001234 granted with TTL(60s)\n',
+    );
+    expect(run('lease grant 60 -w json', grant).stdout).toBe(
+      `{${HEADER_JSON},"ID":4660,"TTL":60,"Error":""}\n`,
+    );
   });
 });
 
@@ -150,7 +208,11 @@ describe('requests', () => {
     expect(of('get a c')).toEqual([[97], [99]]);
   });
   test('options', () => {
-    expect(requestOf('get a --prefix --limit=3 --rev 7 --sort-by=modify --order descend --consistency=s --keys-only')).toMatchObject({
+    expect(
+      requestOf(
+        'get a --prefix --limit=3 --rev 7 --sort-by=modify --order descend --consistency=s --keys-only',
+      ),
+    ).toMatchObject({
       limit: 3n,
       revision: 7n,
       sortTarget: 3,
@@ -158,7 +220,10 @@ describe('requests', () => {
       serializable: true,
       keysOnly: true,
     });
-    expect(requestOf('get a --order=ASCEND --sort-by=KEY')).toMatchObject({ sortOrder: 0, sortTarget: 0 });
+    expect(requestOf('get a --order=ASCEND --sort-by=KEY')).toMatchObject({
+      sortOrder: 0,
+      sortTarget: 0,
+    });
   });
   test('a value from standard input, and none', () => {
     let value = '';
@@ -185,12 +250,19 @@ describe('requests', () => {
           succeeded: true,
           responses: [
             { response: { type: 'responsePut', value: { header: undefined, prevKv: undefined } } },
-            { response: { type: 'responseRange', value: RangeResponse.create({ kvs: [kv('k', 'v')] }) } },
+            {
+              response: {
+                type: 'responseRange',
+                value: RangeResponse.create({ kvs: [kv('k', 'v')] }),
+              },
+            },
           ],
         }),
       );
     });
-    const r = run('txn -i', handler).input('mod("k") > "2"\nlease("k") = "1f"\n\nput k "a b"\nget k\n\ndel k --prefix\n\n');
+    const r = run('txn -i', handler).input(
+      'mod("k") > "2"\nlease("k") = "1f"\n\nput k "a b"\nget k\n\ndel k --prefix\n\n',
+    );
     expect(outcome(r)).toEqual([
       0,
       'compares:\nsuccess requests (get, put, del):\nfailure requests (get, put, del):\nSUCCESS\n\nOK\n\nk\nv\n',
@@ -200,7 +272,9 @@ describe('requests', () => {
       { result: 1, target: 2, targetUnion: { type: 'modRevision', value: 2n } },
       { target: 4, targetUnion: { type: 'lease', value: 31n } },
     ]);
-    expect(txn.failure).toMatchObject([{ request: { type: 'requestDeleteRange', value: { key: utf8('k'), rangeEnd: utf8('l') } } }]);
+    expect(txn.failure).toMatchObject([
+      { request: { type: 'requestDeleteRange', value: { key: utf8('k'), rangeEnd: utf8('l') } } },
+    ]);
   });
   test.each([
     ['value(k) = v', 'malformed comparison: value(k) = v; got value("")  ""'],
@@ -215,12 +289,28 @@ describe('requests', () => {
 
 describe('command lines', () => {
   test.each([
-    ['get', 128, 'Error: get command needs one argument as key and an optional argument as range_end\n'],
-    ['get a b --prefix', 128, 'Error: too many arguments, only accept one argument when `--prefix` or `--from-key` is set\n'],
+    [
+      'get',
+      128,
+      'Error: get command needs one argument as key and an optional argument as range_end\n',
+    ],
+    [
+      'get a b --prefix',
+      128,
+      'Error: too many arguments, only accept one argument when `--prefix` or `--from-key` is set\n',
+    ],
     ['get a --consistency=x', 4, 'Error: unknown consistency flag "x"\n'],
-    ['put k v --lease=xyz', 128, 'Error: bad lease ID (strconv.ParseInt: parsing "xyz": invalid syntax), expecting ID in Hex\n'],
+    [
+      'put k v --lease=xyz',
+      128,
+      'Error: bad lease ID (strconv.ParseInt: parsing "xyz": invalid syntax), expecting ID in Hex\n',
+    ],
     ['compaction abc', 1, 'Error: strconv.ParseInt: parsing "abc": invalid syntax\n'],
-    ['lease grant 99999999999999999999', 128, 'Error: bad TTL (strconv.ParseInt: parsing "99999999999999999999": value out of range)\n'],
+    [
+      'lease grant 99999999999999999999',
+      128,
+      'Error: bad TTL (strconv.ParseInt: parsing "99999999999999999999": value out of range)\n',
+    ],
     ['get k --endpoints=', 2, 'Error: etcdclient: no available endpoints\n'],
     [
       'bogus',
@@ -232,7 +322,11 @@ describe('command lines', () => {
       1,
       'Error: unknown command "putt" for "etcdctl"\n\nDid you mean this?\n\tput\n\tauth\n\nRun \'etcdctl --help\' for usage.\nError: unknown command "putt" for "etcdctl"\n\nDid you mean this?\n\tput\n\tauth\n\n',
     ],
-    ['member add x --peer-urls=badurl', 1, 'Error: URL scheme must be http, https, unix, or unixs: badurl\n'],
+    [
+      'member add x --peer-urls=badurl',
+      1,
+      'Error: URL scheme must be http, https, unix, or unixs: badurl\n',
+    ],
     ['move-leader zz', 128, 'Error: strconv.ParseUint: parsing "zz": invalid syntax\n'],
   ])('%s', (line, code, stderr) => {
     expect(outcome(run(line))).toEqual([code, '', stderr]);
@@ -241,34 +335,57 @@ describe('command lines', () => {
     ['get k --bogus', 'unknown flag: --bogus'],
     ['get k --limit', 'flag needs an argument: --limit'],
     ['get k -w', "flag needs an argument: 'w' in -w"],
-    ['get k --limit=x', 'invalid argument "x" for "--limit" flag: strconv.ParseInt: parsing "x": invalid syntax'],
-    ['get k --command-timeout=abc', 'invalid argument "abc" for "--command-timeout" flag: time: invalid duration "abc"'],
+    [
+      'get k --limit=x',
+      'invalid argument "x" for "--limit" flag: strconv.ParseInt: parsing "x": invalid syntax',
+    ],
+    [
+      'get k --command-timeout=abc',
+      'invalid argument "abc" for "--command-timeout" flag: time: invalid duration "abc"',
+    ],
   ])('%s prints the help and twice why', (line, message) => {
     const r = run(line);
     expect([r.code, r.stderr]).toEqual([1, `Error: ${message}\n\nError: ${message}\n`]);
     expect(r.stdout).toContain('USAGE:\n\tetcdctl ');
   });
   test('flags anywhere, -- ends them, commands by their beginning', () => {
-    expect(run('--endpoints 10.0.0.1:2379 get -w json foo', range).calls).toEqual(['10.0.0.1:2379 Range']);
+    expect(run('--endpoints 10.0.0.1:2379 get -w json foo', range).calls).toEqual([
+      '10.0.0.1:2379 Range',
+    ]);
     expect(run('put --lease=1f -- -k -v').calls).toEqual(['127.0.0.1:2379 Put']);
     expect(run('mem list').calls).toEqual(['127.0.0.1:2379 MemberList']);
     expect(run('compact 5').calls).toEqual(['127.0.0.1:2379 Compact']);
     expect(run('le bogus').stdout).toContain('keep-alive');
   });
   test('the environment sets flags, and a flag beside its variable ends the command', () => {
-    expect(run('get k', range, { env: { ETCDCTL_ENDPOINTS: '10.0.0.2:2379' } }).calls).toEqual(['10.0.0.2:2379 Range']);
+    expect(run('get k', range, { env: { ETCDCTL_ENDPOINTS: '10.0.0.2:2379' } }).calls).toEqual([
+      '10.0.0.2:2379 Range',
+    ]);
     const both = { ETCDCTL_ENDPOINTS: '10.0.0.2:2379' };
-    expect(run('get k --endpoints=10.0.0.3:2379', range, { env: both })).toMatchObject({ calls: [], code: 1 });
-    expect(run('get k --endpoints=10.0.0.3:2379', range, { env: both, profile: '3.4.23' }).stderr).toMatch(
+    expect(run('get k --endpoints=10.0.0.3:2379', range, { env: both })).toMatchObject({
+      calls: [],
+      code: 1,
+    });
+    expect(
+      run('get k --endpoints=10.0.0.3:2379', range, { env: both, profile: '3.4.23' }).stderr,
+    ).toMatch(
       / C \| pkg\/flags: conflicting environment variable "ETCDCTL_ENDPOINTS" is shadowed by corresponding command-line flag /,
     );
     expect(run('version --endpoints=10.0.0.3:2379', range, { env: both }).code).toBe(0);
-    expect(outcome(run('version', range, { env: { ETCDCTL_API: '4' } }))).toEqual([1, '', 'unsupported API version: 4\n']);
+    expect(outcome(run('version', range, { env: { ETCDCTL_API: '4' } }))).toEqual([
+      1,
+      '',
+      'unsupported API version: 4\n',
+    ]);
   });
   test('releases differ where the real ones do', () => {
     expect(run('version').stdout).toBe('etcdctl version: 3.5.16\nAPI version: 3.5\n');
-    expect(run('version', range, { profile: '3.4.23' }).stdout).toBe('etcdctl version: 3.4.23\nAPI version: 3.4\n');
-    expect(run('get k --count-only', range, { profile: '3.4.23' }).stderr).toContain('unknown flag: --count-only');
+    expect(run('version', range, { profile: '3.4.23' }).stdout).toBe(
+      'etcdctl version: 3.4.23\nAPI version: 3.4\n',
+    );
+    expect(run('get k --count-only', range, { profile: '3.4.23' }).stderr).toContain(
+      'unknown flag: --count-only',
+    );
   });
   test('every command has a help of its own', () => {
     const all = run('--help').stdout;
@@ -280,34 +397,52 @@ describe('command lines', () => {
 
 describe('a client that meets trouble', () => {
   test('a refused endpoint is passed over', () => {
-    const handler: Handler = (endpoint, method, body) => (endpoint.endsWith(':1') ? { type: 'refuse' } : range(endpoint, method, body));
+    const handler: Handler = (endpoint, method, body) =>
+      endpoint.endsWith(':1') ? { type: 'refuse' } : range(endpoint, method, body);
     expect(outcome(run('get foo --endpoints=h:1,h:2', handler))).toEqual([0, 'foo\nbar\n', '']);
   });
   test('nobody answers: the deadline', () => {
     const r = run('get foo', () => ({ type: 'refuse' })).pass(4_999_999);
     expect(r.code).toBeUndefined();
     expect(outcome(r.pass(1))).toEqual([1, '', 'Error: context deadline exceeded\n']);
-    expect(outcome(run('put a b --command-timeout=1s').pass(1_000_000))).toEqual([1, '', 'Error: context deadline exceeded\n']);
+    expect(outcome(run('put a b --command-timeout=1s').pass(1_000_000))).toEqual([
+      1,
+      '',
+      'Error: context deadline exceeded\n',
+    ]);
   });
   test('a member that comes back within the deadline is found', () => {
     let up = false;
-    const r = run('get foo', (e, m, b) => (up ? range(e, m, b) : { type: 'refuse' })).pass(2_000_000);
+    const r = run('get foo', (e, m, b) => (up ? range(e, m, b) : { type: 'refuse' })).pass(
+      2_000_000,
+    );
     up = true;
     expect(r.pass(1_100_000).code).toBe(0);
   });
   test('reads are repeated when nobody leads, writes are not', () => {
     let left = 3;
-    const flaky: Handler = (e, m, b) => (left-- > 0 ? { type: 'error', code: 14, message: 'etcdserver: leader changed' } : range(e, m, b));
+    const flaky: Handler = (e, m, b) =>
+      left-- > 0
+        ? { type: 'error', code: 14, message: 'etcdserver: leader changed' }
+        : range(e, m, b);
     expect(run('get foo', flaky).pass(1_000_000).code).toBe(0);
-    expect(outcome(run('put a b', () => ({ type: 'error', code: 14, message: 'etcdserver: request timed out' })))).toEqual([
-      1,
-      '',
-      'Error: etcdserver: request timed out\n',
-    ]);
+    expect(
+      outcome(
+        run('put a b', () => ({
+          type: 'error',
+          code: 14,
+          message: 'etcdserver: request timed out',
+        })),
+      ),
+    ).toEqual([1, '', 'Error: etcdserver: request timed out\n']);
   });
   test('endpoint health asks all at once and reports each', () => {
     const handler: Handler = (endpoint, method, body) =>
-      endpoint === 'h:2' ? { type: 'refuse' } : method === MaintenanceService.Alarm.path ? alarms([]) : range(endpoint, method, body);
+      endpoint === 'h:2'
+        ? { type: 'refuse' }
+        : method === MaintenanceService.Alarm.path
+          ? alarms([])
+          : range(endpoint, method, body);
     const r = run('endpoint health --endpoints=h:1,h:2', handler).pass(5_000_000);
     expect(outcome(r)).toEqual([
       1,
@@ -331,7 +466,9 @@ describe('a client that meets trouble', () => {
   });
   test('a login comes first, and its token goes with the call', () => {
     const handler: Handler = (e, method, body) =>
-      method === AuthService.Authenticate.path ? ok(AuthService.Authenticate, { header, token: 'abc.1' }) : range(e, method, body);
+      method === AuthService.Authenticate.path
+        ? ok(AuthService.Authenticate, { header, token: 'abc.1' })
+        : range(e, method, body);
     const r = run('get foo --user root:pw', handler);
     expect(r.calls).toEqual(['127.0.0.1:2379 Authenticate', '127.0.0.1:2379 Range']);
     expect(r.effects.findLast((x) => x.type === 'open')).toMatchObject({ token: 'abc.1' });
@@ -349,16 +486,30 @@ describe('a client that meets trouble', () => {
 
 describe('watch', () => {
   const path = WatchService.Watch.path;
-  const response = (fields: Partial<WatchResponse>): Bytes => WatchResponse.encode(WatchResponse.create({ header, ...fields })).finish();
+  const response = (fields: Partial<WatchResponse>): Bytes =>
+    WatchResponse.encode(WatchResponse.create({ header, ...fields })).finish();
   const created: Handler = only(path, () => ({ type: 'ok', body: response({ created: true }) }));
   const put = (revision: bigint, value: string): Bytes =>
-    response({ events: [{ type: 0, kv: kv('foo', value, { modRevision: revision }), prevKv: undefined }] });
+    response({
+      events: [{ type: 0, kv: kv('foo', value, { modRevision: revision }), prevKv: undefined }],
+    });
   test('prints events until it is interrupted', () => {
     const r = run('watch foo', created)
       .push(path, put(6n, 'a'))
       .push(path, response({ events: [{ type: 1, kv: kv('foo', ''), prevKv: undefined }] }));
     expect(
-      r.push(path, response({ events: [{ type: 1, kv: KeyValue.create({ key: utf8('foo'), modRevision: 7n }), prevKv: undefined }] })).code,
+      r.push(
+        path,
+        response({
+          events: [
+            {
+              type: 1,
+              kv: KeyValue.create({ key: utf8('foo'), modRevision: 7n }),
+              prevKv: undefined,
+            },
+          ],
+        }),
+      ).code,
     ).toBeUndefined();
     expect(outcome(r.signal('INT'))).toEqual([130, 'PUT\nfoo\na\nDELETE\nfoo\n\n', '']);
   });
@@ -379,7 +530,10 @@ describe('watch', () => {
     expect(r.stdout).toBe('PUT\nfoo\na\nPUT\nfoo\nb\n');
   });
   test('a compacted start ends it', () => {
-    const r = run('watch foo --rev=1', created).push(path, response({ canceled: true, compactRevision: 3n }));
+    const r = run('watch foo --rev=1', created).push(
+      path,
+      response({ canceled: true, compactRevision: 3n }),
+    );
     expect(outcome(r)).toEqual([
       5,
       '',
@@ -387,7 +541,11 @@ describe('watch', () => {
     ]);
   });
   test('no leader ends it', () => {
-    expect(outcome(run('watch foo', () => ({ type: 'error', code: 14, message: 'etcdserver: no leader' })))).toEqual([
+    expect(
+      outcome(
+        run('watch foo', () => ({ type: 'error', code: 14, message: 'etcdserver: no leader' })),
+      ),
+    ).toEqual([
       5,
       '',
       'watch was canceled (etcdserver: no leader)\nError: watch is canceled by the server\n',
@@ -395,10 +553,25 @@ describe('watch', () => {
   });
   test('several, read from standard input', () => {
     let next = 0n;
-    const handler: Handler = only(path, () => ({ type: 'ok', body: response({ created: true, watchId: next++ }) }));
-    const r = run('watch -i', handler, { profile: '3.4.23' }).input('watch foo\nwatch bar --prefix\nnonsense\n');
-    r.push(path, response({ watchId: 1n, events: [{ type: 0, kv: kv('bar1', 'x', { modRevision: 6n }), prevKv: undefined }] }));
-    expect(outcome(r)).toEqual([undefined, 'PUT\nbar1\nx\n', 'Invalid command nonsense (only support watch)\n']);
+    const handler: Handler = only(path, () => ({
+      type: 'ok',
+      body: response({ created: true, watchId: next++ }),
+    }));
+    const r = run('watch -i', handler, { profile: '3.4.23' }).input(
+      'watch foo\nwatch bar --prefix\nnonsense\n',
+    );
+    r.push(
+      path,
+      response({
+        watchId: 1n,
+        events: [{ type: 0, kv: kv('bar1', 'x', { modRevision: 6n }), prevKv: undefined }],
+      }),
+    );
+    expect(outcome(r)).toEqual([
+      undefined,
+      'PUT\nbar1\nx\n',
+      'Invalid command nonsense (only support watch)\n',
+    ]);
   });
   test('a long watch keeps its state small', () => {
     const r = run('watch foo', created);

@@ -26,7 +26,8 @@ export interface FlagSpec {
 export type FlagValue = boolean | string | bigint | number | readonly string[];
 
 /** Whether a value is that of a list flag: Array.isArray alone widens to any. */
-export const isList = (value: FlagValue | undefined): value is readonly string[] => Array.isArray(value);
+export const isList = (value: FlagValue | undefined): value is readonly string[] =>
+  Array.isArray(value);
 
 export interface ParsedFlags {
   readonly type: 'ok';
@@ -40,22 +41,32 @@ export interface ParsedFlags {
 }
 
 /** The variable of the environment that stands for a flag. */
-export const variableOf = (flag: string): string => `ETCDCTL_${flag.toUpperCase().replaceAll('-', '_')}`;
+export const variableOf = (flag: string): string =>
+  `ETCDCTL_${flag.toUpperCase().replaceAll('-', '_')}`;
 
 export type FlagResult = ParsedFlags | { readonly type: 'error'; readonly message: string };
 
 const INT64_MAX = 2n ** 63n - 1n;
 
-export type NumberResult = { readonly type: 'ok'; readonly value: bigint } | { readonly type: 'error'; readonly message: string };
+export type NumberResult =
+  | { readonly type: 'ok'; readonly value: bigint }
+  | { readonly type: 'error'; readonly message: string };
 
 /**
  * Go's strconv.ParseInt / ParseUint.
  * @param base 10 or 16; 0 takes the base from the prefix (`0x`, `0o`, `0b`, `0`) and allows `_` between digits, as
  * pflag does
  */
-export function parseGoInt(text: string, base: 0 | 10 | 16, kind: 'int64' | 'uint64'): NumberResult {
+export function parseGoInt(
+  text: string,
+  base: 0 | 10 | 16,
+  kind: 'int64' | 'uint64',
+): NumberResult {
   const name = kind === 'int64' ? 'strconv.ParseInt' : 'strconv.ParseUint';
-  const error = (why: string): NumberResult => ({ type: 'error', message: `${name}: parsing ${goQuote(text)}: ${why}` });
+  const error = (why: string): NumberResult => ({
+    type: 'error',
+    message: `${name}: parsing ${goQuote(text)}: ${why}`,
+  });
   const match = (kind === 'int64' ? /^([+-]?)(.*)$/s : /^()(.*)$/s).exec(text);
   const magnitude = base === 0 ? literal(match?.[2] ?? '') : plainDigits(match?.[2] ?? '', base);
   if (magnitude === undefined) return error('invalid syntax');
@@ -66,17 +77,24 @@ export function parseGoInt(text: string, base: 0 | 10 | 16, kind: 'int64' | 'uin
 }
 
 const plainDigits = (digits: string, base: 10 | 16): bigint | undefined =>
-  (base === 16 ? /^[0-9a-fA-F]+$/ : /^[0-9]+$/).test(digits) ? BigInt(base === 16 ? `0x${digits}` : digits) : undefined;
+  (base === 16 ? /^[0-9a-fA-F]+$/ : /^[0-9]+$/).test(digits)
+    ? BigInt(base === 16 ? `0x${digits}` : digits)
+    : undefined;
 
 /** A number as Go's source writes it. */
 function literal(text: string): bigint | undefined {
-  const known = /^(?:0[xX](?:_?[0-9a-fA-F])+|0[bB](?:_?[01])+|0[oO]?(?:_?[0-7])+|0|[1-9](?:_?[0-9])*)$/.test(text);
+  const known =
+    /^(?:0[xX](?:_?[0-9a-fA-F])+|0[bB](?:_?[01])+|0[oO]?(?:_?[0-7])+|0|[1-9](?:_?[0-9])*)$/.test(
+      text,
+    );
   if (!known) return undefined;
   const digits = text.replaceAll('_', '').toLowerCase();
   return BigInt(/^0[0-7]/.test(digits) ? `0o${digits.slice(1)}` : digits);
 }
 
-type ValueResult = { readonly type: 'ok'; readonly value: FlagValue } | { readonly type: 'error'; readonly message: string };
+type ValueResult =
+  | { readonly type: 'ok'; readonly value: FlagValue }
+  | { readonly type: 'error'; readonly message: string };
 
 /** Converts a flag's text. */
 export function flagValue(type: FlagType, text: string): ValueResult {
@@ -84,13 +102,19 @@ export function flagValue(type: FlagType, text: string): ValueResult {
     case 'bool': {
       const value = parseBool(text);
       if (value !== undefined) return { type: 'ok', value };
-      return { type: 'error', message: `strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax` };
+      return {
+        type: 'error',
+        message: `strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`,
+      };
     }
     case 'string':
       return { type: 'ok', value: text };
     case 'strings':
       // A line of CSV: scripts pass on the quoted URLs of `-w fields` and of jq.
-      return { type: 'ok', value: text === '' ? [] : text.split(',').map((item) => item.replace(/^"([^"]*)"$/, '$1')) };
+      return {
+        type: 'ok',
+        value: text === '' ? [] : text.split(',').map((item) => item.replace(/^"([^"]*)"$/, '$1')),
+      };
     case 'int64':
       return parseGoInt(text, 0, 'int64');
     case 'int': {
@@ -136,7 +160,11 @@ const HELP: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', fallback: '
  * Reads arguments.
  * @param interspersed whether flags may follow positional arguments (pflag's default)
  */
-export function parseFlags(words: readonly string[], specs: readonly FlagSpec[], interspersed = true): FlagResult {
+export function parseFlags(
+  words: readonly string[],
+  specs: readonly FlagSpec[],
+  interspersed = true,
+): FlagResult {
   const values: Record<string, FlagValue> = {};
   for (const spec of specs) {
     const fallback = flagValue(spec.type, spec.fallback);
@@ -175,15 +203,25 @@ export function parseFlags(words: readonly string[], specs: readonly FlagSpec[],
         };
       const value = flagValue(flag.spec.type, text);
       if (value.type === 'error') {
-        const name = flag.spec.shorthand === undefined ? `--${flag.spec.name}` : `-${flag.spec.shorthand}, --${flag.spec.name}`;
-        return { type: 'error', message: `invalid argument ${goQuote(text)} for ${goQuote(name)} flag: ${value.message}` };
+        const name =
+          flag.spec.shorthand === undefined
+            ? `--${flag.spec.name}`
+            : `-${flag.spec.shorthand}, --${flag.spec.name}`;
+        return {
+          type: 'error',
+          message: `invalid argument ${goQuote(text)} for ${goQuote(name)} flag: ${value.message}`,
+        };
       }
       if (flag.spec === HELP) {
         help = value.value === true;
         continue;
       }
       const before = values[flag.spec.name];
-      const append = flag.spec.type === 'strings' && changed.includes(flag.spec.name) && isList(before) && isList(value.value);
+      const append =
+        flag.spec.type === 'strings' &&
+        changed.includes(flag.spec.name) &&
+        isList(before) &&
+        isList(value.value);
       values[flag.spec.name] = append ? [...before, ...value.value] : value.value;
       changed.push(flag.spec.name);
     }
@@ -191,12 +229,15 @@ export function parseFlags(words: readonly string[], specs: readonly FlagSpec[],
   return { type: 'ok', args, values, changed, help, dash };
 }
 
-type TakenResult = { readonly type: 'ok'; readonly flags: readonly Taken[] } | { readonly type: 'error'; readonly message: string };
+type TakenResult =
+  | { readonly type: 'ok'; readonly flags: readonly Taken[] }
+  | { readonly type: 'error'; readonly message: string };
 
 function takeLong(word: string, specs: readonly FlagSpec[]): TakenResult {
   const match = /^--([^=]*)(?:=([\s\S]*))?$/.exec(word);
   const name = match?.[1] ?? '';
-  if (name === '' || name.startsWith('-')) return { type: 'error', message: `bad flag syntax: ${word}` };
+  if (name === '' || name.startsWith('-'))
+    return { type: 'error', message: `bad flag syntax: ${word}` };
   const spec = specs.find((s) => s.name === name);
   if (spec === undefined) return { type: 'error', message: `unknown flag: --${name}` };
   return { type: 'ok', flags: [{ spec, text: match?.[2], shown: `--${name}` }] };
@@ -208,7 +249,8 @@ function takeShort(word: string, specs: readonly FlagSpec[]): TakenResult {
   while (rest !== '') {
     const letter = [...rest][0] ?? '';
     const spec = specs.find((s) => s.shorthand === letter);
-    if (spec === undefined) return { type: 'error', message: `unknown shorthand flag: ${`'${letter}'`} in -${rest}` };
+    if (spec === undefined)
+      return { type: 'error', message: `unknown shorthand flag: ${`'${letter}'`} in -${rest}` };
     rest = rest.slice(letter.length);
     if (spec.type === 'bool' && !rest.startsWith('=')) {
       flags.push({ spec, text: undefined, shown: `-${letter}` });

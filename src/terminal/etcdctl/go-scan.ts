@@ -27,8 +27,14 @@ function readEscape(text: string): { readonly bytes: Bytes; readonly length: num
   const match = NUMBER_ESCAPE.exec(text);
   if (match === null) return undefined;
   const [whole, hex, octal, short, long] = match;
-  const byte = hex === undefined ? (octal === undefined ? undefined : Number.parseInt(octal, 8)) : Number.parseInt(hex, 16);
-  if (byte !== undefined) return byte > 255 ? undefined : { bytes: Uint8Array.of(byte), length: whole.length };
+  const byte =
+    hex === undefined
+      ? octal === undefined
+        ? undefined
+        : Number.parseInt(octal, 8)
+      : Number.parseInt(hex, 16);
+  if (byte !== undefined)
+    return byte > 255 ? undefined : { bytes: Uint8Array.of(byte), length: whole.length };
   const rune = Number.parseInt(short ?? long ?? '', 16);
   if (rune > RUNE_MAX || (rune >= 0xd800 && rune <= 0xdfff)) return undefined;
   return { bytes: bytesOfText(String.fromCodePoint(rune)), length: whole.length };
@@ -77,12 +83,15 @@ export function scanQuoted(text: string): Quoted | undefined {
  * that (more than there are), the word is taken as it was meant.
  */
 export function lineWords(line: string): readonly string[] {
-  const words = line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\t\n\f\r ][^\t\n\f\r ]*[^'"\t\n\f\r ]?/gu) ?? [];
+  const words =
+    line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\t\n\f\r ][^\t\n\f\r ]*[^'"\t\n\f\r ]?/gu) ?? [];
   return words.map((word) => {
     if (word.startsWith("'")) return singleQuoted(word, words.length);
     if (!word.startsWith('"')) return word;
     const quoted = scanQuoted(word);
-    return quoted === undefined ? fail(Exit.InvalidInput, 'invalid syntax') : textOfBytes(quoted.value);
+    return quoted === undefined
+      ? fail(Exit.InvalidInput, 'invalid syntax')
+      : textOfBytes(quoted.value);
   });
 }
 

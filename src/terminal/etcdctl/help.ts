@@ -24,24 +24,47 @@ function listed(command: Command, path: readonly string[]): readonly (readonly [
     });
 }
 
-const HELP_FLAG: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', fallback: 'false', usage: 'print this help' };
+const HELP_FLAG: FlagSpec = {
+  name: 'help',
+  shorthand: 'h',
+  type: 'bool',
+  fallback: 'false',
+  usage: 'print this help',
+};
 
 /** A flag as 3.5's lists show it: its type, and a default that is not nothing. */
 export function typedFlagLine(f: FlagSpec): readonly [string, string] {
   const left = `${f.shorthand === undefined ? '      ' : `  -${f.shorthand}, `}--${f.name}${f.type === 'bool' ? '' : ` ${f.type === 'int64' ? 'int' : f.type}`}`;
-  const isNothing = ['', '0', 'false'].includes(f.fallback) && !(f.type === 'string' && f.fallback !== '');
-  return [left, isNothing ? f.usage : `${f.usage} (default ${f.type === 'string' ? `"${f.fallback}"` : f.fallback})`];
+  const isNothing =
+    ['', '0', 'false'].includes(f.fallback) && !(f.type === 'string' && f.fallback !== '');
+  return [
+    left,
+    isNothing
+      ? f.usage
+      : `${f.usage} (default ${f.type === 'string' ? `"${f.fallback}"` : f.fallback})`,
+  ];
 }
 
 /** What a request inside a transaction takes: shown where one of its flags is wrong. */
 export function usageText(use: string, flags: readonly FlagSpec[], isNewer: boolean): string {
-  const all = [...flags, isNewer ? { ...HELP_FLAG, usage: `help for ${use.split(' ')[0] ?? ''}` } : HELP_FLAG];
-  const rows = all.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(isNewer ? typedFlagLine : flagLine);
+  const all = [
+    ...flags,
+    isNewer ? { ...HELP_FLAG, usage: `help for ${use.split(' ')[0] ?? ''}` } : HELP_FLAG,
+  ];
+  const rows = all
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map(isNewer ? typedFlagLine : flagLine);
   return `Usage:\n   ${use} [flags]\n\nFlags:\n${alignedRows(rows, isNewer ? 3 : 4)}\n`;
 }
 
 /** @param path the command, [] for all of etcdctl */
-export function helpText(root: Command, path: readonly string[], globals: readonly FlagSpec[], version: string, api: string): string {
+export function helpText(
+  root: Command,
+  path: readonly string[],
+  globals: readonly FlagSpec[],
+  version: string,
+  api: string,
+): string {
   const command = commandAt(root, path) ?? root;
   const name = [root.name, ...path].join(' ');
   const out = [`NAME:\n\t${path.length === 0 ? root.name : path.join(' ')} - ${command.short}\n`];
@@ -54,7 +77,13 @@ export function helpText(root: Command, path: readonly string[], globals: readon
     );
   const own = [...command.flags, HELP_FLAG].toSorted((a, b) => (a.name < b.name ? -1 : 1));
   if (path.length === 0)
-    out.push(`OPTIONS:\n${alignedRows([...globals, HELP_FLAG].toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(flagLine))}`);
-  else out.push(`OPTIONS:\n${alignedRows(own.map(flagLine))}`, `GLOBAL OPTIONS:\n${alignedRows(globals.map(flagLine))}`);
+    out.push(
+      `OPTIONS:\n${alignedRows([...globals, HELP_FLAG].toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(flagLine))}`,
+    );
+  else
+    out.push(
+      `OPTIONS:\n${alignedRows(own.map(flagLine))}`,
+      `GLOBAL OPTIONS:\n${alignedRows(globals.map(flagLine))}`,
+    );
   return `${out.join('\n')}\n`;
 }

@@ -4,25 +4,51 @@
 
 import { bytesOfText, type Bytes } from '#base/bytes.ts';
 import { isFrom } from '#base/etcd-version.ts';
-import { DeleteRangeRequest, PutRequest, RangeRequest, RangeRequest_SortOrder, RangeRequest_SortTarget } from '#etcd/api/gen/rpc.ts';
+import {
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  RangeRequest_SortOrder,
+  RangeRequest_SortTarget,
+} from '#etcd/api/gen/rpc.ts';
 import { parseGoInt, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';
 
 export type Flags = Readonly<Record<string, FlagValue>>;
 
-const bool = (name: string, usage: string): FlagSpec => ({ name, type: 'bool', fallback: 'false', usage });
+const bool = (name: string, usage: string): FlagSpec => ({
+  name,
+  type: 'bool',
+  fallback: 'false',
+  usage,
+});
 
 export const PUT_FLAGS: readonly FlagSpec[] = [
-  { name: 'lease', type: 'string', fallback: '0', usage: 'lease to hang the key on, in hexadecimal' },
+  {
+    name: 'lease',
+    type: 'string',
+    fallback: '0',
+    usage: 'lease to hang the key on, in hexadecimal',
+  },
   bool('prev-kv', 'print the pair that was replaced'),
   bool('ignore-value', 'keep the value that is there'),
   bool('ignore-lease', 'keep the lease that is there'),
 ];
 
 const GET_FLAGS: readonly FlagSpec[] = [
-  { name: 'consistency', type: 'string', fallback: 'l', usage: 'linearizable (l) or serializable (s)' },
+  {
+    name: 'consistency',
+    type: 'string',
+    fallback: 'l',
+    usage: 'linearizable (l) or serializable (s)',
+  },
   { name: 'order', type: 'string', fallback: '', usage: 'order of the results: ASCEND or DESCEND' },
-  { name: 'sort-by', type: 'string', fallback: '', usage: 'what to sort by: CREATE, KEY, MODIFY, VALUE or VERSION' },
+  {
+    name: 'sort-by',
+    type: 'string',
+    fallback: '',
+    usage: 'what to sort by: CREATE, KEY, MODIFY, VALUE or VERSION',
+  },
   { name: 'limit', type: 'int64', fallback: '0', usage: 'at most so many results' },
   bool('prefix', 'all keys that begin with the key'),
   bool('from-key', 'all keys from the key on, in byte order'),
@@ -33,7 +59,12 @@ const GET_FLAGS: readonly FlagSpec[] = [
 /** Since 3.5. */
 const COUNT_ONLY_FLAG: FlagSpec = bool('count-only', 'only the count, with the fields format');
 /** Since 3.6. */
-const REVISION_FLAGS: readonly FlagSpec[] = ['min-create-rev', 'max-create-rev', 'min-mod-rev', 'max-mod-rev'].map((name) => ({
+const REVISION_FLAGS: readonly FlagSpec[] = [
+  'min-create-rev',
+  'max-create-rev',
+  'min-mod-rev',
+  'max-mod-rev',
+].map((name) => ({
   name,
   type: 'int64',
   fallback: '0',
@@ -71,32 +102,49 @@ export function prefixEnd(prefix: Bytes): Bytes {
 }
 
 /** Key and end of the range that --prefix and --from-key make of a key; an empty key means everything. */
-export function keyRange(key: Bytes, end: Bytes, flags: Flags): { readonly key: Bytes; readonly rangeEnd: Bytes } {
-  if (flags['prefix'] === true) return key.length === 0 ? { key: NO_LIMIT_KEY, rangeEnd: NO_LIMIT_KEY } : { key, rangeEnd: prefixEnd(key) };
-  if (flags['from-key'] === true) return { key: key.length === 0 ? NO_LIMIT_KEY : key, rangeEnd: NO_LIMIT_KEY };
+export function keyRange(
+  key: Bytes,
+  end: Bytes,
+  flags: Flags,
+): { readonly key: Bytes; readonly rangeEnd: Bytes } {
+  if (flags['prefix'] === true)
+    return key.length === 0
+      ? { key: NO_LIMIT_KEY, rangeEnd: NO_LIMIT_KEY }
+      : { key, rangeEnd: prefixEnd(key) };
+  if (flags['from-key'] === true)
+    return { key: key.length === 0 ? NO_LIMIT_KEY : key, rangeEnd: NO_LIMIT_KEY };
   return { key, rangeEnd: end };
 }
 
 function checkRangeFlags(args: readonly string[], flags: Flags): void {
   if (args.length > 1 && (flags['prefix'] === true || flags['from-key'] === true))
-    fail(Exit.BadArgs, 'too many arguments, only accept one argument when `--prefix` or `--from-key` is set');
+    fail(
+      Exit.BadArgs,
+      'too many arguments, only accept one argument when `--prefix` or `--from-key` is set',
+    );
 }
 
 const BOTH_RANGES = '`--prefix` and `--from-key` cannot be set at the same time, choose one';
 export const PUT_NEEDS = 'put command needs 1 argument and input from stdin or 2 arguments';
 
 /** @param input the value from standard input when the second argument is missing */
-export function putRequest(args: readonly string[], flags: Flags, input: Bytes | undefined): PutRequest {
+export function putRequest(
+  args: readonly string[],
+  flags: Flags,
+  input: Bytes | undefined,
+): PutRequest {
   const [key] = args;
   if (key === undefined) return fail(Exit.BadArgs, PUT_NEEDS);
   const ignoreValue = flags['ignore-value'] === true;
-  if (ignoreValue && args.length > 1) fail(Exit.BadArgs, "put command needs only 1 argument when 'ignore-value' is set");
+  if (ignoreValue && args.length > 1)
+    fail(Exit.BadArgs, "put command needs only 1 argument when 'ignore-value' is set");
   const text = args[1];
   const value = ignoreValue ? new Uint8Array(0) : text === undefined ? input : bytesOfText(text);
   if (value === undefined) return fail(Exit.BadArgs, PUT_NEEDS);
   const leaseText = typeof flags['lease'] === 'string' ? flags['lease'] : '0';
   const lease = parseGoInt(leaseText, 16, 'int64');
-  if (lease.type === 'error') return fail(Exit.BadArgs, `bad lease ID (${lease.message}), expecting ID in Hex`);
+  if (lease.type === 'error')
+    return fail(Exit.BadArgs, `bad lease ID (${lease.message}), expecting ID in Hex`);
   return PutRequest.create({
     key: bytesOfText(key),
     value,
@@ -114,12 +162,20 @@ const flagText = (flags: Flags, name: string): string => {
 
 export function getRequest(args: readonly string[], flags: Flags): RangeRequest {
   const [key, end = ''] = args;
-  if (key === undefined) return fail(Exit.BadArgs, 'get command needs one argument as key and an optional argument as range_end');
+  if (key === undefined)
+    return fail(
+      Exit.BadArgs,
+      'get command needs one argument as key and an optional argument as range_end',
+    );
   if (flags['prefix'] === true && flags['from-key'] === true) fail(Exit.BadArgs, BOTH_RANGES);
   if (flags['keys-only'] === true && flags['count-only'] === true)
-    fail(Exit.BadArgs, '`--keys-only` and `--count-only` cannot be set at the same time, choose one');
+    fail(
+      Exit.BadArgs,
+      '`--keys-only` and `--count-only` cannot be set at the same time, choose one',
+    );
   const consistency = flagText(flags, 'consistency');
-  if (consistency !== 'l' && consistency !== 's') fail(Exit.BadFeature, `unknown consistency flag "${consistency}"`);
+  if (consistency !== 'l' && consistency !== 's')
+    fail(Exit.BadFeature, `unknown consistency flag "${consistency}"`);
   checkRangeFlags(args, flags);
   const { limit, rev } = flags;
   const revisions = {
@@ -149,7 +205,8 @@ const flagRevision = (flags: Flags, name: string): bigint => {
 };
 
 function checkOrder(name: string, min: bigint, max: bigint): void {
-  if (max !== 0n && min > max) fail(Exit.BadFeature, `getMin${name}(=${min}) > getMax${name}(=${max})`);
+  if (max !== 0n && min > max)
+    fail(Exit.BadFeature, `getMin${name}(=${min}) > getMax${name}(=${max})`);
 }
 
 function sortTarget(by: string, order: string): Pick<RangeRequest, 'sortOrder' | 'sortTarget'> {
@@ -166,18 +223,26 @@ function sortTarget(by: string, order: string): Pick<RangeRequest, 'sortOrder' |
     ['VALUE', RangeRequest_SortTarget.VALUE],
     ['VERSION', RangeRequest_SortTarget.VERSION],
   ]);
-  const sortOrder = orders.get(order.toUpperCase()) ?? fail(Exit.BadFeature, `bad sort order ${order}`);
+  const sortOrder =
+    orders.get(order.toUpperCase()) ?? fail(Exit.BadFeature, `bad sort order ${order}`);
   const target = targets.get(by.toUpperCase()) ?? fail(Exit.BadFeature, `bad sort target ${by}`);
   // Keys come in ascending order anyway: the client does not ask for a sort.
-  const natural = target === RangeRequest_SortTarget.KEY && sortOrder === RangeRequest_SortOrder.ASCEND;
+  const natural =
+    target === RangeRequest_SortTarget.KEY && sortOrder === RangeRequest_SortOrder.ASCEND;
   return { sortOrder: natural ? RangeRequest_SortOrder.NONE : sortOrder, sortTarget: target };
 }
 
 export function delRequest(args: readonly string[], flags: Flags): DeleteRangeRequest {
   const [key, end = ''] = args;
   if (key === undefined || args.length > 2)
-    return fail(Exit.BadArgs, 'del command needs one argument as key and an optional argument as range_end');
+    return fail(
+      Exit.BadArgs,
+      'del command needs one argument as key and an optional argument as range_end',
+    );
   if (flags['prefix'] === true && flags['from-key'] === true) fail(Exit.BadArgs, BOTH_RANGES);
   checkRangeFlags(args, flags);
-  return DeleteRangeRequest.create({ ...keyRange(bytesOfText(key), bytesOfText(end), flags), prevKv: flags['prev-kv'] === true });
+  return DeleteRangeRequest.create({
+    ...keyRange(bytesOfText(key), bytesOfText(end), flags),
+    prevKv: flags['prev-kv'] === true,
+  });
 }

@@ -13,18 +13,26 @@ const handler: Handler = (_, method, body) => {
     logins.push(`${name}:${password}`);
     return ok(AuthService.Authenticate, AuthenticateResponse.create({ token: 'T' }));
   }
-  return ok(KVService.Range, RangeResponse.create({ kvs: [KeyValue.create({ key: utf8('a'), value: utf8('1') })] }));
+  return ok(
+    KVService.Range,
+    RangeResponse.create({ kvs: [KeyValue.create({ key: utf8('a'), value: utf8('1') })] }),
+  );
 };
 const run = (line: string, columns = 80): ScriptedRun => {
   logins.length = 0;
-  return new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, { profile: '3.4.23', columns }).settle();
+  return new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, {
+    profile: '3.4.23',
+    columns,
+  }).settle();
 };
 
 describe('--user', () => {
   test('without a password asks for it; what is typed is not shown', () => {
     const r = run('--user root get a').input('pw\n');
     expect([r.stdout, logins]).toEqual(['Password: \na\n1\n', ['root:pw']]);
-    expect(run('--user root get a', 0).input('pw\n').stderr).toBe("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
+    expect(run('--user root get a', 0).input('pw\n').stderr).toBe(
+      "stty: 'standard input': Inappropriate ioctl for device\n".repeat(2),
+    );
   });
   // As seen with 3.4.23: no login is tried, and the request goes without a token.
   test('an empty password is none', () => {

@@ -5,13 +5,23 @@
 
 import { isFrom } from '#base/etcd-version.ts';
 import type { Flags } from '#terminal/etcdctl/kv-ops.ts';
-import { stop, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  stop,
+  type IoResult,
+  type IoRequest,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
-const ANNOUNCED = 'In etcd v3.6, the operation will be suspended for a few seconds to provide the user time to verify range.\n';
+const ANNOUNCED =
+  'In etcd v3.6, the operation will be suspended for a few seconds to provide the user time to verify range.\n';
 const WAIT_MICROS = 2_000_000;
 const TIMER = 1;
 
-export function* warnOfRange(ctx: ScriptContext, args: readonly string[], flags: Flags): Generator<IoRequest, void, IoResult> {
+export function* warnOfRange(
+  ctx: ScriptContext,
+  args: readonly string[],
+  flags: Flags,
+): Generator<IoRequest, void, IoResult> {
   const { profile } = ctx.start;
   const [from = '', to] = args;
   if (to === undefined || flags['range'] === true || !isFrom(profile, '3.5')) return;

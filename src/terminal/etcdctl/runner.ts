@@ -10,8 +10,19 @@ import type { Serializable } from '#base/serializable.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { takeAnswer } from '#terminal/etcdctl/connection/take-answer.ts';
-import type { Launch, LoginContext, Operation, RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
-import { CommandFailure, type IoResult, type IoRequest, type PhaseResult, type Script } from '#terminal/etcdctl/script.ts';
+import type {
+  Launch,
+  LoginContext,
+  Operation,
+  RunnerState,
+} from '#terminal/etcdctl/connection/run-state.ts';
+import {
+  CommandFailure,
+  type IoResult,
+  type IoRequest,
+  type PhaseResult,
+  type Script,
+} from '#terminal/etcdctl/script.ts';
 import { Transport } from '#terminal/etcdctl/connection/transport.ts';
 
 const INPUT_BYTES_MAX = 64 << 20;
@@ -40,7 +51,12 @@ export function launch(phases: ReadonlyMap<string, Phase>, l: Launch): ProgramSt
   return runner.result();
 }
 
-export function resume(phases: ReadonlyMap<string, Phase>, state: Serializable, event: ProgramEvent, now: SimTime): ProgramStep {
+export function resume(
+  phases: ReadonlyMap<string, Phase>,
+  state: Serializable,
+  event: ProgramEvent,
+  now: SimTime,
+): ProgramStep {
   const runner = new Runner(phases, { ...(state as unknown as RunnerState) }, now); // what `launch` and this function returned before
   runner.handle(event);
   return runner.result();
@@ -49,7 +65,10 @@ export function resume(phases: ReadonlyMap<string, Phase>, state: Serializable, 
 /** Whether the command waits for its standard input. */
 export function readsInput(state: Serializable): boolean {
   const { ask } = state as unknown as RunnerState; // as above
-  return ask !== undefined && (ask.type === 'input' || ask.type === 'line' || (ask.type === 'next' && ask.lines));
+  return (
+    ask !== undefined &&
+    (ask.type === 'input' || ask.type === 'line' || (ask.type === 'next' && ask.lines))
+  );
 }
 
 /** One step of a program; lives no longer than the step. */
@@ -83,7 +102,10 @@ class Runner {
     const s = this.#state;
     switch (event.type) {
       case 'stdin':
-        assert(s.input.length + event.data.length <= INPUT_BYTES_MAX, 'standard input beyond its limit');
+        assert(
+          s.input.length + event.data.length <= INPUT_BYTES_MAX,
+          'standard input beyond its limit',
+        );
         s.input = concatBytes([s.input, event.data]);
         break;
       case 'stdin-end':
@@ -188,14 +210,17 @@ class Runner {
       endpoints,
       timeoutMicros,
       phase,
-      stdout: (text) => effect({ type: 'stdout', data: typeof text === 'string' ? bytesOfText(text) : text }),
+      stdout: (text) =>
+        effect({ type: 'stdout', data: typeof text === 'string' ? bytesOfText(text) : text }),
       stderr: (text) => effect({ type: 'stderr', data: bytesOfText(text) }),
-      open: (stream, method, body, endpoint) => record({ type: 'open', stream, method, body, endpoint }),
+      open: (stream, method, body, endpoint) =>
+        record({ type: 'open', stream, method, body, endpoint }),
       send: (stream, body) => record({ type: 'send', stream, body }),
       close: (stream) => record({ type: 'close', stream }),
       call: (lane, method, body, manner) => record({ type: 'call', lane, method, body, manner }),
       request: (request, of) => record({ type: 'request', request, of }),
-      spawn: (child, argv, env) => effect({ type: 'spawn', child, argv, env, output: 'inherit', input: EMPTY_BYTES }),
+      spawn: (child, argv, env) =>
+        effect({ type: 'spawn', child, argv, env, output: 'inherit', input: EMPTY_BYTES }),
       timer: (timer, afterMicros) => effect({ type: 'timer', timer, afterMicros }),
       cancelTimer: (timer) => effect({ type: 'cancel-timer', timer }),
       setToken: (token) => record({ type: 'token', token }),

@@ -17,9 +17,19 @@ import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
 /** What a running command waits for. */
 export type IoRequest =
   /** One unary call. Without an endpoint the client's balancer chooses and fails over. */
-  | { readonly type: 'call'; readonly method: string; readonly body: Bytes; readonly endpoint: string | undefined }
+  | {
+      readonly type: 'call';
+      readonly method: string;
+      readonly body: Bytes;
+      readonly endpoint: string | undefined;
+    }
   /** The same call to several endpoints at once; the answers come in the order of their arrival. */
-  | { readonly type: 'calls'; readonly method: string; readonly body: Bytes; readonly endpoints: readonly string[] }
+  | {
+      readonly type: 'calls';
+      readonly method: string;
+      readonly body: Bytes;
+      readonly endpoints: readonly string[];
+    }
   /** Everything on standard input, up to its end. */
   | { readonly type: 'input' }
   /** The next line of standard input. */
@@ -144,15 +154,27 @@ export const stop = (code: number, stderr: string): never => {
 export const fail = (code: number, message: string): never => stop(code, `Error: ${message}\n`);
 
 export const exit = (code: number = Exit.Success): PhaseResult => ({ type: 'exit', code });
-export const enterPhase = (phase: string, data: Serializable): PhaseResult => ({ type: 'become', phase, data });
+export const enterPhase = (phase: string, data: Serializable): PhaseResult => ({
+  type: 'become',
+  phase,
+  data,
+});
 
 /** The result of a typed call. */
 export type Result<T> =
   | { readonly ok: true; readonly value: T; readonly tookMicros: number; readonly endpoint: string }
-  | { readonly ok: false; readonly error: ApiError; readonly tookMicros: number; readonly endpoint: string };
+  | {
+      readonly ok: false;
+      readonly error: ApiError;
+      readonly tookMicros: number;
+      readonly endpoint: string;
+    };
 
 /** Turns an answer into a typed result. */
-export function decodeAnswer<Response>(method: Pick<Method<unknown, Response>, 'response'>, answer: CallAnswer): Result<Response> {
+export function decodeAnswer<Response>(
+  method: Pick<Method<unknown, Response>, 'response'>,
+  answer: CallAnswer,
+): Result<Response> {
   const { tookMicros, endpoint } = answer;
   if (answer.error !== undefined) return { ok: false, error: answer.error, tookMicros, endpoint };
   return { ok: true, value: method.response.decode(answer.body), tookMicros, endpoint };
@@ -164,8 +186,14 @@ export function* call<Request, Response>(
   request: Request,
   endpoint?: string,
 ): Generator<IoRequest, Result<Response>, IoResult> {
-  const answer = yield { type: 'call', method: method.path, body: method.request.encode(request).finish(), endpoint };
-  if (answer.type !== 'call') return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
+  const answer = yield {
+    type: 'call',
+    method: method.path,
+    body: method.request.encode(request).finish(),
+    endpoint,
+  };
+  if (answer.type !== 'call')
+    return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
   return decodeAnswer(method, answer);
 }
 
@@ -183,7 +211,11 @@ export function* must<Request, Response>(
  * How etcdctl prints an error of a call: etcd's own texts and Go's context errors bare, all others in gRPC's wrapper.
  */
 export function errorText(error: ApiError): string {
-  if (error.message.startsWith('etcdserver: ') || error.message.startsWith('context ') || error.message.startsWith('etcdclient: '))
+  if (
+    error.message.startsWith('etcdserver: ') ||
+    error.message.startsWith('context ') ||
+    error.message.startsWith('etcdclient: ')
+  )
     return error.message;
   return `rpc error: code = ${codeName(error.code)} desc = ${error.message}`;
 }

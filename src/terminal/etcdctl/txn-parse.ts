@@ -2,28 +2,48 @@
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { isFrom } from '#base/etcd-version.ts';
-import { Compare, Compare_CompareResult, Compare_CompareTarget, type RequestOp } from '#etcd/api/gen/rpc.ts';
+import {
+  Compare,
+  Compare_CompareResult,
+  Compare_CompareTarget,
+  type RequestOp,
+} from '#etcd/api/gen/rpc.ts';
 import { parseFlags, parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { lineWords, scanQuoted } from '#terminal/etcdctl/go-scan.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
-import { DEL_FLAGS, DEL_RANGE_FLAG, delRequest, getFlags, getRequest, PUT_FLAGS, putRequest } from '#terminal/etcdctl/kv-ops.ts';
+import {
+  DEL_FLAGS,
+  DEL_RANGE_FLAG,
+  delRequest,
+  getFlags,
+  getRequest,
+  PUT_FLAGS,
+  putRequest,
+} from '#terminal/etcdctl/kv-ops.ts';
 import { usageText } from '#terminal/etcdctl/help.ts';
 import { warnOfRange } from '#terminal/etcdctl/range-warning.ts';
-import { Exit, fail, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  Exit,
+  fail,
+  type IoResult,
+  type IoRequest,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
 type Target = NonNullable<Compare['targetUnion']>['type'];
 
-const TARGETS: ReadonlyMap<string, { readonly type: Target; readonly target: Compare['target'] }> = new Map(
-  (
-    [
-      [['ver', 'version'], 'version', Compare_CompareTarget.VERSION],
-      [['c', 'create'], 'createRevision', Compare_CompareTarget.CREATE],
-      [['m', 'mod'], 'modRevision', Compare_CompareTarget.MOD],
-      [['val', 'value'], 'value', Compare_CompareTarget.VALUE],
-      [['lease'], 'lease', Compare_CompareTarget.LEASE],
-    ] as const
-  ).flatMap(([names, type, target]) => names.map((name) => [name, { type, target }] as const)),
-);
+const TARGETS: ReadonlyMap<string, { readonly type: Target; readonly target: Compare['target'] }> =
+  new Map(
+    (
+      [
+        [['ver', 'version'], 'version', Compare_CompareTarget.VERSION],
+        [['c', 'create'], 'createRevision', Compare_CompareTarget.CREATE],
+        [['m', 'mod'], 'modRevision', Compare_CompareTarget.MOD],
+        [['val', 'value'], 'value', Compare_CompareTarget.VALUE],
+        [['lease'], 'lease', Compare_CompareTarget.LEASE],
+      ] as const
+    ).flatMap(([names, type, target]) => names.map((name) => [name, { type, target }] as const)),
+  );
 
 const RESULTS: ReadonlyMap<string, Compare['result']> = new Map([
   ['=', Compare_CompareResult.EQUAL],
@@ -49,24 +69,38 @@ export function parseCompare(line: string): Compare {
     const got = `${name}(${goQuoteBytes(key)}) ${sign} ${goQuoteBytes(value ?? new Uint8Array(0))}`;
     return fail(Exit.InvalidInput, `malformed comparison: ${line}; got ${got}`);
   }
-  if (known === undefined) return fail(Exit.InvalidInput, `malformed comparison: ${line} (unknown target ${name})`);
+  if (known === undefined)
+    return fail(Exit.InvalidInput, `malformed comparison: ${line} (unknown target ${name})`);
   const base = { key, result: result ?? Compare_CompareResult.EQUAL, target: known.target };
-  if (known.type === 'value') return Compare.create({ ...base, targetUnion: { type: 'value', value } });
+  if (known.type === 'value')
+    return Compare.create({ ...base, targetUnion: { type: 'value', value } });
   const number = parseGoInt(fromUtf8(value), known.type === 'lease' ? 16 : 10, 'int64');
-  if (number.type === 'error') return fail(Exit.InvalidInput, `invalid txn compare request: ${line}`);
+  if (number.type === 'error')
+    return fail(Exit.InvalidInput, `invalid txn compare request: ${line}`);
   return Compare.create({ ...base, targetUnion: { type: known.type, value: number.value } });
 }
 
 /** What stands after the bracket, as far as it can be read. */
-function scanCompare(text: string): { readonly key: Bytes; readonly sign: string; readonly value: Bytes | undefined } {
+function scanCompare(text: string): {
+  readonly key: Bytes;
+  readonly sign: string;
+  readonly value: Bytes | undefined;
+} {
   const key = scanQuoted(text);
   if (key === undefined) return { key: new Uint8Array(0), sign: '', value: undefined };
   const sign = /^\)\s+(\S+)(?=\s|$)/.exec(key.rest);
   if (sign === null) return { key: key.value, sign: '', value: undefined };
-  return { key: key.value, sign: sign[1] ?? '', value: scanQuoted(key.rest.slice(sign[0].length))?.value };
+  return {
+    key: key.value,
+    sign: sign[1] ?? '',
+    value: scanQuoted(key.rest.slice(sign[0].length))?.value,
+  };
 }
 
-const OPERATIONS: ReadonlyMap<string, { readonly use: string; readonly flags: (profile: string) => readonly FlagSpec[] }> = new Map([
+const OPERATIONS: ReadonlyMap<
+  string,
+  { readonly use: string; readonly flags: (profile: string) => readonly FlagSpec[] }
+> = new Map([
   ['get', { use: 'get [options] <key> [range_end]', flags: getFlags }],
   ['put', { use: 'put [options] <key> <value>', flags: () => PUT_FLAGS }],
   [
@@ -79,7 +113,10 @@ const OPERATIONS: ReadonlyMap<string, { readonly use: string; readonly flags: (p
 ]);
 
 /** Reads a get, put or del line; one with a wrong flag ends the command, with the usage of its kind. */
-export function* parseOperation(ctx: ScriptContext, line: string): Generator<IoRequest, RequestOp, IoResult> {
+export function* parseOperation(
+  ctx: ScriptContext,
+  line: string,
+): Generator<IoRequest, RequestOp, IoResult> {
   const words = lineWords(line);
   const [name = '', ...rest] = words;
   if (words.length < 2) return fail(Exit.InvalidInput, `invalid txn compare request: ${line}`);
@@ -89,7 +126,10 @@ export function* parseOperation(ctx: ScriptContext, line: string): Generator<IoR
   const parsed = parseFlags(rest, flags);
   if (parsed.type === 'error') {
     const isNewer = ctx.start.profile !== '3.4.23';
-    const use = isNewer && name === 'put' ? `${operation.use} (<value> can also be given from stdin)` : operation.use;
+    const use =
+      isNewer && name === 'put'
+        ? `${operation.use} (<value> can also be given from stdin)`
+        : operation.use;
     ctx.stderr(usageText(use, flags, isNewer));
     return fail(Exit.InvalidInput, `invalid txn request: ${line}`);
   }

@@ -6,9 +6,14 @@ import { ScriptedRun } from '#terminal/testing/scripted-server.ts';
 
 const files = { 'f.db': utf8('a snapshot') };
 const util = (line: string): ScriptedRun =>
-  new ScriptedRun(etcdutl, ['etcdutl', ...line.split(' ')], () => ({ type: 'silence' }), { files }).settle();
+  new ScriptedRun(etcdutl, ['etcdutl', ...line.split(' ')], () => ({ type: 'silence' }), {
+    files,
+  }).settle();
 const ctl = (line: string, profile = '3.4.23'): ScriptedRun =>
-  new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], () => ({ type: 'silence' }), { files, profile }).settle();
+  new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], () => ({ type: 'silence' }), {
+    files,
+    profile,
+  }).settle();
 
 describe('snapshot restore', () => {
   test('its defaults are those of a member alone', () => {
@@ -53,12 +58,28 @@ describe('snapshot restore', () => {
   test.each([
     ['snapshot restore', 128, 'Error: snapshot restore requires exactly one argument\n'],
     ['snapshot restore nope.db', 1, 'Error: open nope.db: no such file or directory\n'],
-    ['snapshot restore f.db --initial-cluster x', 1, 'Error: URL scheme must be http, https, unix, or unixs: \n'],
-    ['snapshot restore f.db --initial-cluster x=foo', 1, 'Error: URL scheme must be http, https, unix, or unixs: foo\n'],
-    ['snapshot restore f.db --initial-advertise-peer-urls bad', 1, 'Error: URL scheme must be http, https, unix, or unixs: bad\n'],
+    [
+      'snapshot restore f.db --initial-cluster x',
+      1,
+      'Error: URL scheme must be http, https, unix, or unixs: \n',
+    ],
+    [
+      'snapshot restore f.db --initial-cluster x=foo',
+      1,
+      'Error: URL scheme must be http, https, unix, or unixs: foo\n',
+    ],
+    [
+      'snapshot restore f.db --initial-advertise-peer-urls bad',
+      1,
+      'Error: URL scheme must be http, https, unix, or unixs: bad\n',
+    ],
   ])('%s is refused', (line, code, stderr) => {
     const r = ctl(line);
-    expect([r.code, r.stderr, r.restores.length]).toEqual([code, stderr, line.includes('nope') ? 1 : 0]);
+    expect([r.code, r.stderr, r.restores.length]).toEqual([
+      code,
+      stderr,
+      line.includes('nope') ? 1 : 0,
+    ]);
   });
   test('a revision that no number holds is refused', () => {
     expect(util('snapshot restore f.db --data-dir d --bump-revision -1').stderr).toBe(
@@ -69,15 +90,19 @@ describe('snapshot restore', () => {
     // What is wrong, the usage, and what is wrong again: so does the real one.
     const problem = 'Error: required flag(s) "data-dir" not set\n';
     const { stderr, code } = util('snapshot restore f.db');
-    expect([code, stderr.startsWith(`${problem}Usage:\n  etcdutl snapshot restore <filename>`), stderr.endsWith(`\n\n${problem}`)]).toEqual(
-      [1, true, true],
-    );
+    expect([
+      code,
+      stderr.startsWith(`${problem}Usage:\n  etcdutl snapshot restore <filename>`),
+      stderr.endsWith(`\n\n${problem}`),
+    ]).toEqual([1, true, true]);
   });
   test('in 3.5 etcdctl says where the commands are now', () => {
     expect(ctl('snapshot restore f.db', '3.5').stderr).toMatch(
       /^Deprecated: Use `etcdutl snapshot restore` instead\.\n\n2024-01-01T00:00:00Z\tinfo\t/,
     );
-    expect(ctl('snapshot status f.db', '3.5').stderr).toBe('Deprecated: Use `etcdutl snapshot status` instead.\n\n');
+    expect(ctl('snapshot status f.db', '3.5').stderr).toBe(
+      'Deprecated: Use `etcdutl snapshot status` instead.\n\n',
+    );
   });
 });
 
@@ -85,11 +110,15 @@ describe('etcdutl', () => {
   test('version and status', () => {
     expect(util('version').stdout).toBe('etcdutl version: 3.5.16\nAPI version: 3.5\n');
     expect(util('snapshot status f.db').stdout).toBe('9920e556, 2, 5, 10 B\n');
-    expect(util('snapshot status f.db -w json').stdout).toBe('{"hash":2569069910,"revision":2,"totalKey":5,"totalSize":10}\n');
+    expect(util('snapshot status f.db -w json').stdout).toBe(
+      '{"hash":2569069910,"revision":2,"totalKey":5,"totalSize":10}\n',
+    );
   });
   test('defrag wants a data directory that is there', () => {
     expect(util('defrag')).toMatchObject({ code: 1, stdout: '' });
-    expect(util('defrag').stderr).toMatch(/^Error: required flag\(s\) "data-dir" not set\nUsage:\n {2}etcdutl defrag \[flags\]\n/);
+    expect(util('defrag').stderr).toMatch(
+      /^Error: required flag\(s\) "data-dir" not set\nUsage:\n {2}etcdutl defrag \[flags\]\n/,
+    );
     expect(util('defrag --data-dir x').stderr).toBe(
       'Failed to defragment etcd data[x] (open x/member/snap/db: no such file or directory)\n',
     );
@@ -103,7 +132,9 @@ describe('etcdutl', () => {
   test('what cannot be here says why', () => {
     const r = util('backup --data-dir x --backup-dir y');
     expect([r.code, r.stderr]).toEqual([1, expect.stringContaining('etcdctl snapshot save FILE')]);
-    expect(util('backup').stderr).toContain('Error: required flag(s) "backup-dir", "data-dir" not set\n');
+    expect(util('backup').stderr).toContain(
+      'Error: required flag(s) "backup-dir", "data-dir" not set\n',
+    );
     // What came with 3.6 is no command of 3.5; at a terminal a note says so.
     expect(util('hashkv f.db').stderr).toContain('Error: unknown command "hashkv" for "etcdutl"\n');
     expect(util('snapshot save f.db')).toMatchObject({ code: 128, stdout: '' });
@@ -117,22 +148,36 @@ describe('etcdutl', () => {
       }).settle();
       return [r.code, r.stderr];
     };
-    expect(migrate('--data-dir d --target-version 3')).toEqual([128, 'Error: wrong target version format, expected "X.Y", got "3"\n']);
-    expect(migrate('--data-dir d --target-version 3.4')).toEqual([128, 'Error: target version "3.4" not supported. Minimal "3.5"\n']);
+    expect(migrate('--data-dir d --target-version 3')).toEqual([
+      128,
+      'Error: wrong target version format, expected "X.Y", got "3"\n',
+    ]);
+    expect(migrate('--data-dir d --target-version 3.4')).toEqual([
+      128,
+      'Error: target version "3.4" not supported. Minimal "3.5"\n',
+    ]);
     expect(migrate('--data-dir d --target-version 3.7')).toEqual([
       1,
       'Error: cannot create migration plan: version "3.7.0" is not supported\n',
     ]);
-    expect(migrate('--data-dir d --target-version 3.5')[1]).toContain('storage version up-to-date\t{"storage-version": "3.5"}\n');
-    expect(migrate('--data-dir d --target-version 3.6')[1]).toContain('updated storage version\t{"new-storage-version": "3.6.0"}\n');
+    expect(migrate('--data-dir d --target-version 3.5')[1]).toContain(
+      'storage version up-to-date\t{"storage-version": "3.5"}\n',
+    );
+    expect(migrate('--data-dir d --target-version 3.6')[1]).toContain(
+      'updated storage version\t{"new-storage-version": "3.6.0"}\n',
+    );
     expect(migrate('--data-dir none --target-version 3.6')[0]).toBe(1);
   });
   test('commands and flags that it does not know', () => {
     expect(util('bogus').stderr).toBe(
       'Error: unknown command "bogus" for "etcdutl"\nRun \'etcdutl --help\' for usage.\nError: unknown command "bogus" for "etcdutl"\n',
     );
-    expect(util('snapshot status f.db --x').stderr).toMatch(/^Error: unknown flag: --x\nUsage:\n[^]*\n\nError: unknown flag: --x\n$/);
-    expect(util('--help').stdout).toContain('Usage:\n  etcdutl [command]\n\nAvailable Commands:\n  backup ');
+    expect(util('snapshot status f.db --x').stderr).toMatch(
+      /^Error: unknown flag: --x\nUsage:\n[^]*\n\nError: unknown flag: --x\n$/,
+    );
+    expect(util('--help').stdout).toContain(
+      'Usage:\n  etcdutl [command]\n\nAvailable Commands:\n  backup ',
+    );
     expect(util('completion bash').stdout).toMatch(/^# /);
   });
 });

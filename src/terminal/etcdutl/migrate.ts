@@ -4,32 +4,49 @@ import type { Command } from '#terminal/etcdctl/command.ts';
 import { file } from '#terminal/etcdctl/file-ask.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { logLine } from '#terminal/etcdctl/output/console-log.ts';
-import { exit, Exit, fail, flagBool, flagString, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  flagString,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
 const [MINIMAL, NEWEST] = ['3.5', '3.6'];
 const PLACE = 'etcdutl/migrate_command.go';
 
 const isBelow = (a: string, b: string): boolean => {
-  const [[majorA = 0, minorA = 0], [majorB = 0, minorB = 0]] = [a.split('.').map(Number), b.split('.').map(Number)];
+  const [[majorA = 0, minorA = 0], [majorB = 0, minorB = 0]] = [
+    a.split('.').map(Number),
+    b.split('.').map(Number),
+  ];
   return majorA < majorB || (majorA === majorB && minorA < minorB);
 };
 
 /** Why a directory cannot go from one version to another without force. */
 function obstacle(from: string, to: string, logVersion: string): string | undefined {
   const unknown = [from, to].find((version) => isBelow(NEWEST, version));
-  if (unknown !== undefined) return `cannot create migration plan: version "${unknown}" is not supported`;
+  if (unknown !== undefined)
+    return `cannot create migration plan: version "${unknown}" is not supported`;
   if (!isBelow(to, logVersion)) return undefined;
   return `cannot downgrade storage, WAL contains newer entries, as the target version (${to}) is lower than the version (${logVersion}) detected from WAL logs`;
 }
 
 function* migrate(ctx: ScriptContext): Script {
   const [dir, target] = [flagString(ctx, 'data-dir'), flagString(ctx, 'target-version')];
-  if (!/^\d+\.\d+$/.test(target)) return fail(Exit.BadArgs, `wrong target version format, expected "X.Y", got "${target}"`);
-  if (isBelow(target, MINIMAL)) return fail(Exit.BadArgs, `target version "${target}" not supported. Minimal "${MINIMAL}"`);
+  if (!/^\d+\.\d+$/.test(target))
+    return fail(Exit.BadArgs, `wrong target version format, expected "X.Y", got "${target}"`);
+  if (isBelow(target, MINIMAL))
+    return fail(Exit.BadArgs, `target version "${target}" not supported. Minimal "${MINIMAL}"`);
   const found = yield* file({ type: 'storage-version', path: dir });
   if (found.type === 'error' && found.code === 'EINVAL') return fail(Exit.Error, found.message);
   if (found.type !== 'storage')
-    return fail(Exit.Error, `stat ${dir}/member/snap/db: ${found.type === 'error' ? found.message : 'is a directory'}`);
+    return fail(
+      Exit.Error,
+      `stat ${dir}/member/snap/db: ${found.type === 'error' ? found.message : 'is a directory'}`,
+    );
   const wanted = `${target}.0`;
   if (found.version === wanted) {
     logLine(ctx, `${PLACE}:134`, 'storage version up-to-date', { 'storage-version': target });
@@ -39,11 +56,22 @@ function* migrate(ctx: ScriptContext): Script {
   if (error !== undefined && !flagBool(ctx, 'force')) return fail(Exit.Error, error);
   const written = yield* file({ type: 'storage-version', path: dir, set: wanted });
   if (written.type === 'error') return fail(Exit.Error, written.message);
-  if (error === undefined) logLine(ctx, 'schema/migration.go:66', 'updated storage version', { 'new-storage-version': wanted });
+  if (error === undefined)
+    logLine(ctx, 'schema/migration.go:66', 'updated storage version', {
+      'new-storage-version': wanted,
+    });
   else {
     logLine(ctx, `${PLACE}:148`, 'normal migrate failed, trying with force', { error });
-    if (target === MINIMAL) logLine(ctx, `${PLACE}:161`, 'forcefully cleared storage version', {}, 'warn');
-    else logLine(ctx, `${PLACE}:164`, 'forcefully set storage version', { 'storage-version': target }, 'warn');
+    if (target === MINIMAL)
+      logLine(ctx, `${PLACE}:161`, 'forcefully cleared storage version', {}, 'warn');
+    else
+      logLine(
+        ctx,
+        `${PLACE}:164`,
+        'forcefully set storage version',
+        { 'storage-version': target },
+        'warn',
+      );
   }
   return exit();
 }
@@ -54,7 +82,13 @@ export const migrateCommand = (dataDir: FlagSpec): Command => ({
   short: 'Changes the form of the files to that of another release',
   flags: [
     dataDir,
-    { name: 'target-version', type: 'string', fallback: '', usage: 'the release, as X.Y', isRequired: true },
+    {
+      name: 'target-version',
+      type: 'string',
+      fallback: '',
+      usage: 'the release, as X.Y',
+      isRequired: true,
+    },
     { name: 'force', type: 'bool', fallback: 'false', usage: 'whatever the log holds' },
   ],
   run: migrate,

@@ -1,7 +1,14 @@
 /** etcdutl as a program of the world: what is done to a stopped member's files. It came with etcd 3.5. */
 
 import { bytesOfText } from '#base/bytes.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion, type Release } from '#base/etcd-version.ts';
+import {
+  DEFAULT_PROFILE,
+  isFrom,
+  profileOf,
+  releaseOf,
+  type EtcdVersion,
+  type Release,
+} from '#base/etcd-version.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
@@ -9,13 +16,29 @@ import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { migrateCommand } from '#terminal/etcdutl/migrate.ts';
 import { usageOf } from '#terminal/etcdutl/usage.ts';
-import { noteOnCommand, startedAs, type Releases } from '#terminal/etcdctl/commands/other-versions.ts';
+import {
+  noteOnCommand,
+  startedAs,
+  type Releases,
+} from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume } from '#terminal/etcdctl/runner.ts';
 import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import { hashFile, NEWER_RESTORE_FLAGS, RESTORE_FLAGS, restore, status } from '#terminal/etcdctl/output/snapshot-files.ts';
+import {
+  hashFile,
+  NEWER_RESTORE_FLAGS,
+  RESTORE_FLAGS,
+  restore,
+  status,
+} from '#terminal/etcdctl/output/snapshot-files.ts';
 
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
-  { name: 'write-out', shorthand: 'w', type: 'string', fallback: 'simple', usage: 'output format: fields, json, protobuf, simple, table' },
+  {
+    name: 'write-out',
+    shorthand: 'w',
+    type: 'string',
+    fallback: 'simple',
+    usage: 'output format: fields, json, protobuf, simple, table',
+  },
 ];
 
 /** A cluster of 3.4 has the first etcdutl that there was. */
@@ -40,8 +63,13 @@ const BACKUP: Command = {
   name: 'backup',
   use: '',
   short: 'Copies the files of v2 (explained)',
-  flags: [REQUIRED_DIR, { name: 'backup-dir', type: 'string', fallback: '', usage: 'where to', isRequired: true }],
-  run: explained('etcdutl backup copies the files of the v2 store. Here, etcdctl snapshot save FILE keeps the keys of v3.'),
+  flags: [
+    REQUIRED_DIR,
+    { name: 'backup-dir', type: 'string', fallback: '', usage: 'where to', isRequired: true },
+  ],
+  run: explained(
+    'etcdutl backup copies the files of the v2 store. Here, etcdctl snapshot save FILE keeps the keys of v3.',
+  ),
 };
 
 /** What came with 3.6. */
@@ -76,7 +104,13 @@ const treeOf = (profile: EtcdVersion): Command => ({
   flags: [],
   children: [
     ...(profile === '3.6' ? [] : [BACKUP]),
-    { name: 'defrag', use: '', short: "Frees the space in a stopped member's file", flags: [REQUIRED_DIR], run: defragDirectory },
+    {
+      name: 'defrag',
+      use: '',
+      short: "Frees the space in a stopped member's file",
+      flags: [REQUIRED_DIR],
+      run: defragDirectory,
+    },
     {
       name: 'snapshot',
       use: '<subcommand>',
@@ -88,12 +122,20 @@ const treeOf = (profile: EtcdVersion): Command => ({
           use: '<filename> --data-dir {output dir} [options]',
           short: 'Restores a data directory from a snapshot',
           flags: [
-            ...RESTORE_FLAGS.map((flag) => (flag.name === 'data-dir' ? { ...flag, isRequired: true as const } : flag)),
+            ...RESTORE_FLAGS.map((flag) =>
+              flag.name === 'data-dir' ? { ...flag, isRequired: true as const } : flag,
+            ),
             ...NEWER_RESTORE_FLAGS,
           ],
           run: restore,
         },
-        { name: 'status', use: '<filename>', short: 'Describes a snapshot file', flags: [], run: status },
+        {
+          name: 'status',
+          use: '<filename>',
+          short: 'Describes a snapshot file',
+          flags: [],
+          run: status,
+        },
         ...(profile === '3.6' ? [] : [SAVE]),
       ],
     },
@@ -105,7 +147,8 @@ const treeOf = (profile: EtcdVersion): Command => ({
 
 const TREES: Releases = { '3.4.23': treeOf('3.4.23'), '3.5': treeOf('3.5'), '3.6': treeOf('3.6') };
 const PHASES = { older: collectPhases(TREES['3.5']), newest: collectPhases(TREES['3.6']) };
-const phasesOf = (profile: string): ReadonlyMap<string, Phase> => (isFrom(profile, '3.6') ? PHASES.newest : PHASES.older);
+const phasesOf = (profile: string): ReadonlyMap<string, Phase> =>
+  isFrom(profile, '3.6') ? PHASES.newest : PHASES.older;
 
 function say(start: ProgramStart, stdout: string, stderr: string, code: number): ProgramStep {
   return {
@@ -124,7 +167,10 @@ export const etcdutl: Program = {
     const profile = profileOf(start.profile) ?? DEFAULT_PROFILE;
     const tree = TREES[profile];
     const found = resolve(tree, start.argv.slice(1), GLOBAL_FLAGS);
-    const note = found.type === 'run' || start.columns === 0 ? '' : noteOnCommand(TREES, profile, start.argv.slice(1));
+    const note =
+      found.type === 'run' || start.columns === 0
+        ? ''
+        : noteOnCommand(TREES, profile, start.argv.slice(1));
     if (found.type === 'error') return say(start, '', `${found.stderr}${note}`, found.code);
     if (found.type === 'help') {
       const usage = usageOf(tree, found.path, GLOBAL_FLAGS);
@@ -136,7 +182,16 @@ export const etcdutl: Program = {
         : say(start, usage, `${found.stderr}${note}`, found.code);
     }
     const { path, args, flags, changed, dash } = found;
-    return launch(phasesOf(profile), { start, phase: path.join(' '), args, flags, changed, dash, endpoints: [], timeoutMicros: 0 });
+    return launch(phasesOf(profile), {
+      start,
+      phase: path.join(' '),
+      args,
+      flags,
+      changed,
+      dash,
+      endpoints: [],
+      timeoutMicros: 0,
+    });
   },
   step: (state, event, now) => resume(phasesOf(startedAs(state)), state, event, now),
 };

@@ -11,10 +11,20 @@ const flagList = (flags: readonly FlagSpec[]): string =>
   alignedRows(flags.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(typedFlagLine), 3);
 
 /** @param path the command, [] for all of etcdutl */
-export function usageOf(root: Command, path: readonly string[], globals: readonly FlagSpec[]): string {
+export function usageOf(
+  root: Command,
+  path: readonly string[],
+  globals: readonly FlagSpec[],
+): string {
   const command = commandAt(root, path) ?? root;
   const name = [root.name, ...path].join(' ');
-  const help: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', fallback: 'false', usage: `help for ${command.name}` };
+  const help: FlagSpec = {
+    name: 'help',
+    shorthand: 'h',
+    type: 'bool',
+    fallback: 'false',
+    usage: `help for ${command.name}`,
+  };
   const { children } = command;
   if (children === undefined)
     return `Usage:\n  ${[name, command.use, '[flags]'].filter((word) => word !== '').join(' ')}\n\nFlags:\n${flagList([...command.flags, help])}\nGlobal Flags:\n${flagList(globals)}`;
@@ -28,6 +38,8 @@ export function usageOf(root: Command, path: readonly string[], globals: readonl
     .map(([left, right]) => `  ${left.padEnd(width)} ${right}\n`)
     .join('');
   const flags =
-    path.length === 0 ? `Flags:\n${flagList([...globals, help])}` : `Flags:\n${flagList([help])}\nGlobal Flags:\n${flagList(globals)}`;
+    path.length === 0
+      ? `Flags:\n${flagList([...globals, help])}`
+      : `Flags:\n${flagList([help])}\nGlobal Flags:\n${flagList(globals)}`;
   return `Usage:\n  ${name} [command]\n\nAvailable Commands:\n${commands}\n${flags}\nUse "${name} [command] --help" for more information about a command.\n`;
 }

@@ -67,7 +67,12 @@ export type CurlRetry = {
 
 export type CurlParse =
   | { readonly type: 'ok'; readonly options: CurlOptions }
-  | { readonly type: 'exit'; readonly stdout: string; readonly stderr: string; readonly code: number };
+  | {
+      readonly type: 'exit';
+      readonly stdout: string;
+      readonly stderr: string;
+      readonly code: number;
+    };
 
 const HINT = "curl: try 'curl --help' or 'curl --manual' for more information\n";
 
@@ -164,8 +169,12 @@ const SWITCHES = new Set([
   'http2-prior-knowledge',
   'path-as-is',
   // Of sockets, handshakes and looks, which are not simulated; or what holds anyway.
-  ...'keepalive no-keepalive tcp-fastopen no-tcp-nodelay no-sessionid no-alpn no-npn false-start tlsv1 tlsv1.0 tlsv1.1'.split(' '),
-  ...'ssl-no-revoke ssl-revoke-best-effort styled-output no-styled-output progress-meter no-compressed tr-encoding basic'.split(' '),
+  ...'keepalive no-keepalive tcp-fastopen no-tcp-nodelay no-sessionid no-alpn no-npn false-start tlsv1 tlsv1.0 tlsv1.1'.split(
+    ' ',
+  ),
+  ...'ssl-no-revoke ssl-revoke-best-effort styled-output no-styled-output progress-meter no-compressed tr-encoding basic'.split(
+    ' ',
+  ),
 ]);
 
 const HELP = `Usage: curl [options...] <url>
@@ -208,17 +217,29 @@ interface Draft {
 
 function encodeData(text: string): string {
   const cut = text.indexOf('=');
-  return cut < 0 ? percentEncode(text) : `${text.slice(0, cut)}${cut === 0 ? '' : '='}${percentEncode(text.slice(cut + 1))}`;
+  return cut < 0
+    ? percentEncode(text)
+    : `${text.slice(0, cut)}${cut === 0 ? '' : '='}${percentEncode(text.slice(cut + 1))}`;
 }
 
 function set(draft: Draft, name: string, value: string): void {
-  if ((name === 'data' || name === 'data-binary' || name === 'data-ascii') && /^@./.test(value) && value !== '@-') {
+  if (
+    (name === 'data' || name === 'data-binary' || name === 'data-ascii') &&
+    /^@./.test(value) &&
+    value !== '@-'
+  ) {
     draft.file = value.slice(1);
     if (name === 'data-binary') draft.switches.add('binary');
   } else if (name === 'data-binary' && value === '@-') {
     draft.data.push(value);
     draft.switches.add('binary');
-  } else if (name === 'data' || name === 'data-raw' || name === 'data-binary' || name === 'data-ascii') draft.data.push(value);
+  } else if (
+    name === 'data' ||
+    name === 'data-raw' ||
+    name === 'data-binary' ||
+    name === 'data-ascii'
+  )
+    draft.data.push(value);
   else if (name === 'data-urlencode') draft.data.push(encodeData(value));
   else if (name === 'json') {
     draft.data.push(value);
@@ -229,7 +250,12 @@ function set(draft: Draft, name: string, value: string): void {
   else draft.values.set(name, value);
 }
 
-const unknown = (word: string): CurlParse => ({ type: 'exit', stdout: '', stderr: `curl: option ${word}: is unknown\n${HINT}`, code: 2 });
+const unknown = (word: string): CurlParse => ({
+  type: 'exit',
+  stdout: '',
+  stderr: `curl: option ${word}: is unknown\n${HINT}`,
+  code: 2,
+});
 const needsValue = (word: string): CurlParse => ({
   type: 'exit',
   stdout: '',
@@ -239,7 +265,15 @@ const needsValue = (word: string): CurlParse => ({
 
 /** Reads the words after `curl`. */
 export function parseCurl(words: readonly string[]): CurlParse {
-  const draft: Draft = { urls: [], outputs: [], data: [], file: undefined, headers: [], values: new Map(), switches: new Set() };
+  const draft: Draft = {
+    urls: [],
+    outputs: [],
+    data: [],
+    file: undefined,
+    headers: [],
+    values: new Map(),
+    switches: new Set(),
+  };
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
     if (!word.startsWith('-') || word === '-') {
@@ -287,9 +321,11 @@ function targetOf(url: string, index: number, { outputs }: Draft): CurlTarget {
 
 /** Nothing at all was given. */
 const isEmpty = ({ outputs, data, file, headers, values, switches }: Draft): boolean =>
-  outputs.length + data.length + headers.length + values.size + switches.size === 0 && file === undefined;
+  outputs.length + data.length + headers.length + values.size + switches.size === 0 &&
+  file === undefined;
 
-const secondsOf = (values: Draft['values'], name: string): number => Number(values.get(name) ?? '0') || 0;
+const secondsOf = (values: Draft['values'], name: string): number =>
+  Number(values.get(name) ?? '0') || 0;
 
 function retryOf({ values, switches }: Draft): CurlRetry | undefined {
   const times = secondsOf(values, 'retry');
@@ -307,9 +343,19 @@ function finish(draft: Draft): CurlParse {
   const { switches, values } = draft;
   if (switches.has('help')) return { type: 'exit', stdout: HELP, stderr: '', code: 0 };
   if (switches.has('version'))
-    return { type: 'exit', stdout: 'curl 7.88.1 (etcd playground)\nProtocols: http https\n', stderr: '', code: 0 };
+    return {
+      type: 'exit',
+      stdout: 'curl 7.88.1 (etcd playground)\nProtocols: http https\n',
+      stderr: '',
+      code: 0,
+    };
   if (draft.urls.length === 0)
-    return { type: 'exit', stdout: '', stderr: `${isEmpty(draft) ? '' : 'curl: no URL specified!\n'}${HINT}`, code: 2 };
+    return {
+      type: 'exit',
+      stdout: '',
+      stderr: `${isEmpty(draft) ? '' : 'curl: no URL specified!\n'}${HINT}`,
+      code: 2,
+    };
   const agent = values.get('user-agent');
   const fromInput = draft.data.includes('@-');
   const options: CurlOptions = {
@@ -317,7 +363,10 @@ function finish(draft: Draft): CurlParse {
     globOff: switches.has('globoff'),
     method: values.get('request'),
     headers: agent === undefined ? draft.headers : [...draft.headers, `User-Agent: ${agent}`],
-    data: draft.data.length === 0 && draft.file === undefined ? undefined : draft.data.filter((d) => d !== '@-').join('&'),
+    data:
+      draft.data.length === 0 && draft.file === undefined
+        ? undefined
+        : draft.data.filter((d) => d !== '@-').join('&'),
     dataFromInput: fromInput,
     dataFile: draft.file,
     dataBinary: switches.has('binary'),

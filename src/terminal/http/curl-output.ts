@@ -18,7 +18,11 @@ export function save(next: ProgramStep, event: ProgramEvent): ProgramStep {
     if (effect.type === 'stdout') saved = concatBytes([saved, effect.data]);
     else if (effect.type === 'exit' && (effect.code === 0 || saved.length > 0)) {
       ending = effect.code;
-      effects.push({ type: 'file', file: OUTPUT_FILE, request: { type: 'write', path, data: saved, append: false } });
+      effects.push({
+        type: 'file',
+        file: OUTPUT_FILE,
+        request: { type: 'write', path, data: saved, append: false },
+      });
     } else effects.push(effect);
   }
   return step({ ...state, saved, ending }, effects);
@@ -32,7 +36,8 @@ export function hold(next: ProgramStep, event: ProgramEvent): ProgramStep {
   const effects: ProgramEffect[] = [];
   for (const effect of next.effects) {
     if (effect.type === 'stdout') held = concatBytes([held, effect.data]);
-    const flush = held.length > HELD_BYTES_MAX || (effect.type === 'exit' && event.type !== 'signal');
+    const flush =
+      held.length > HELD_BYTES_MAX || (effect.type === 'exit' && event.type !== 'signal');
     if (flush && held.length > 0) {
       effects.push(out(held));
       held = EMPTY_BYTES;

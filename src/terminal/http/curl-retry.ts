@@ -19,7 +19,11 @@ const COLUMNS = 79;
 function passing({ options, status }: CurlState, code: number): string | undefined {
   if (code === TIMED_OUT) return 'timeout';
   if (code === REFUSED && options.retry?.isRefusedToo === true) return 'connection refused';
-  return PASSING.includes(status) ? 'HTTP error' : options.retry?.isAlways === true && code !== 0 ? '(retrying all errors)' : undefined;
+  return PASSING.includes(status)
+    ? 'HTTP error'
+    : options.retry?.isAlways === true && code !== 0
+      ? '(retrying all errors)'
+      : undefined;
 }
 
 function warning(text: string): string {
@@ -39,13 +43,19 @@ function warning(text: string): string {
  * @param before what was said of this one
  * @returns undefined if there is none
  */
-export function waitToRetry(state: CurlState, code: number, before: readonly ProgramEffect[], now: number): ProgramStep | undefined {
+export function waitToRetry(
+  state: CurlState,
+  code: number,
+  before: readonly ProgramEffect[],
+  now: number,
+): ProgramStep | undefined {
   const { retry, silent } = state.options;
   const why = retry === undefined ? undefined : passing(state, code);
   const { count, since } = state.tries ?? { count: 0, since: state.startedMicros };
   if (retry === undefined || why === undefined || count >= retry.times) return undefined;
   if (retry.maxSeconds > 0 && now - since >= retry.maxSeconds * 1e6) return undefined;
-  const seconds = retry.delaySeconds > 0 ? retry.delaySeconds : Math.min(FIRST_SECONDS * 2 ** count, SECONDS_MAX);
+  const seconds =
+    retry.delaySeconds > 0 ? retry.delaySeconds : Math.min(FIRST_SECONDS * 2 ** count, SECONDS_MAX);
   const text = `Problem : ${why}. Will retry in ${seconds} seconds. ${retry.times - count} retries left.`;
   return step({ ...state, tries: { count: count + 1, since } }, [
     ...before,

@@ -62,7 +62,14 @@ export const OUTPUT_FILE = 2;
 /** Number of the question that writes the file of `-D`. */
 export const HEADERS_FILE = 3;
 
-export const out = (data: string | Bytes): ProgramEffect => ({ type: 'stdout', data: typeof data === 'string' ? bytesOfText(data) : data });
+export const out = (data: string | Bytes): ProgramEffect => ({
+  type: 'stdout',
+  data: typeof data === 'string' ? bytesOfText(data) : data,
+});
 export const err = (text: string): ProgramEffect => ({ type: 'stderr', data: bytesOfText(text) });
-export const step = (state: CurlState | null, effects: readonly ProgramEffect[]): ProgramStep => ({ state, effects });
-export const headerOf = (state: CurlState, name: string): string | undefined => state.headers.find(([k]) => k.toLowerCase() === name)?.[1];
+export const step = (state: CurlState | null, effects: readonly ProgramEffect[]): ProgramStep => ({
+  state,
+  effects,
+});
+export const headerOf = (state: CurlState, name: string): string | undefined =>
+  state.headers.find(([k]) => k.toLowerCase() === name)?.[1];

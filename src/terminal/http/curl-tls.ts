@@ -27,12 +27,16 @@ const pathOf = (options: CertificateOptions, role: Role): string | undefined =>
 export const fileQuestions = (options: CertificateOptions): readonly ProgramEffect[] =>
   ROLES.flatMap((role) => {
     const path = pathOf(options, role);
-    return path === undefined ? [] : [{ type: 'file', file: FILES[role], request: { type: 'read', path } } as const];
+    return path === undefined
+      ? []
+      : [{ type: 'file', file: FILES[role], request: { type: 'read', path } } as const];
   });
 
 /** Whose question an answer is for. */
-export const roleOf = (file: number): Role | undefined => ROLES.find((role) => FILES[role] === file);
-export const contentOf = (answer: FileAnswer): string | undefined => (answer.type === 'data' ? fromUtf8(answer.data) : undefined);
+export const roleOf = (file: number): Role | undefined =>
+  ROLES.find((role) => FILES[role] === file);
+export const contentOf = (answer: FileAnswer): string | undefined =>
+  answer.type === 'data' ? fromUtf8(answer.data) : undefined;
 
 export type OfferResult =
   | { readonly type: 'ok'; readonly offer: Offer }
@@ -46,7 +50,11 @@ export function curlOffer(options: CertificateOptions, files: CurlFiles): OfferR
   const authorities = readAuthorities(files.cacert ?? '');
   if (cacert !== undefined && (authorities.type === 'error' || authorities.value.length === 0))
     return error(77, `error setting certificate file: ${cacert}`);
-  const offer = { library: 'openssl', authorities: authorities.type === 'ok' ? authorities.value : [], isTrusting } as const;
+  const offer = {
+    library: 'openssl',
+    authorities: authorities.type === 'ok' ? authorities.value : [],
+    isTrusting,
+  } as const;
   if (cert === undefined) return { type: 'ok', offer: { ...offer, certificate: undefined } };
   if (files.cert === undefined)
     return error(

@@ -20,8 +20,14 @@ function valuesOf(state: CurlState, time: number, code: number): Readonly<Record
     method: state.method,
     num_connects: state.status === 0 ? '0' : '1',
     num_redirects: String(state.redirects),
-    redirect_url: state.options.follow || state.status < 300 || state.status > 399 ? '' : (headerOf(state, 'location') ?? ''),
-    remote_ip: state.status === 0 ? '' : state.endpoint.replace(/:\d+$/, '').replace('localhost', '127.0.0.1'),
+    redirect_url:
+      state.options.follow || state.status < 300 || state.status > 399
+        ? ''
+        : (headerOf(state, 'location') ?? ''),
+    remote_ip:
+      state.status === 0
+        ? ''
+        : state.endpoint.replace(/:\d+$/, '').replace('localhost', '127.0.0.1'),
     remote_port: state.status === 0 ? '0' : (/(?<!\d)\d+$/.exec(state.endpoint)?.[0] ?? '0'),
     scheme: state.status === 0 ? '' : state.isSecure ? 'HTTPS' : 'HTTP',
     size_download: String(state.received),
@@ -34,7 +40,10 @@ function valuesOf(state: CurlState, time: number, code: number): Readonly<Record
     time_starttransfer: seconds,
     time_total: seconds,
     url: state.place.url,
-    url_effective: /^[a-z]+:\/\//i.test(state.place.url) && state.redirects === 0 ? state.place.url : `http://${state.host}${state.target}`,
+    url_effective:
+      /^[a-z]+:\/\//i.test(state.place.url) && state.redirects === 0
+        ? state.place.url
+        : `http://${state.host}${state.target}`,
     urlnum: String(state.turn.target),
     onerror: '',
     stderr: '',
@@ -43,15 +52,23 @@ function valuesOf(state: CurlState, time: number, code: number): Readonly<Record
 }
 
 /** The text after a transfer, and curl's complaints about variables that it does not have. */
-export function writeOut(state: CurlState, time: number, code: number): { readonly text: string; readonly complaints: string } {
+export function writeOut(
+  state: CurlState,
+  time: number,
+  code: number,
+): { readonly text: string; readonly complaints: string } {
   const values = valuesOf(state, time, code);
   const { writeOut: format } = state.options;
   let complaints = '';
-  const text = format.replace(/%%|%\{(\w+)\}|\\([ntr])/g, (whole, name: string | undefined, escape: string | undefined) => {
-    if (whole === '%%') return '%';
-    if (name === undefined) return ESCAPES[escape ?? ''] ?? '';
-    if (!Object.hasOwn(values, name)) complaints += `curl: unknown --write-out variable: '${name}'\n`;
-    return values[name] ?? '';
-  });
+  const text = format.replace(
+    /%%|%\{(\w+)\}|\\([ntr])/g,
+    (whole, name: string | undefined, escape: string | undefined) => {
+      if (whole === '%%') return '%';
+      if (name === undefined) return ESCAPES[escape ?? ''] ?? '';
+      if (!Object.hasOwn(values, name))
+        complaints += `curl: unknown --write-out variable: '${name}'\n`;
+      return values[name] ?? '';
+    },
+  );
   return { text, complaints };
 }

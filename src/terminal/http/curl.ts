@@ -4,15 +4,44 @@ import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.t
 import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
-import type { CallEvent, Connection, Program, ProgramEffect, ProgramEvent, ProgramStart, ProgramStep } from '#terminal/program.ts';
-import { addressOf, bytesLine, CONNECTED_TIMER, hostOf, open, portOf } from '#terminal/http/curl-request.ts';
+import type {
+  CallEvent,
+  Connection,
+  Program,
+  ProgramEffect,
+  ProgramEvent,
+  ProgramStart,
+  ProgramStep,
+} from '#terminal/program.ts';
+import {
+  addressOf,
+  bytesLine,
+  CONNECTED_TIMER,
+  hostOf,
+  open,
+  portOf,
+} from '#terminal/http/curl-request.ts';
 import { hold, save } from '#terminal/http/curl-output.ts';
 import { RETRY_TIMER, waitToRetry } from '#terminal/http/curl-retry.ts';
-import { err, HEADERS_FILE, headerOf, out, step, type CurlState } from '#terminal/http/curl-state.ts';
+import {
+  err,
+  HEADERS_FILE,
+  headerOf,
+  out,
+  step,
+  type CurlState,
+} from '#terminal/http/curl-state.ts';
 import { writeOut } from '#terminal/http/curl-write-out.ts';
 import { parseUrlGlob, urlAt, type UrlGlobResult } from '#terminal/http/url-glob.ts';
 import { parseCurl, type CurlOptions } from '#terminal/http/curl-options.ts';
-import { contentOf, curlOffer, fileQuestions, MORE_DETAILS, roleOf, type OfferResult } from '#terminal/http/curl-tls.ts';
+import {
+  contentOf,
+  curlOffer,
+  fileQuestions,
+  MORE_DETAILS,
+  roleOf,
+  type OfferResult,
+} from '#terminal/http/curl-tls.ts';
 import { parseUrl, redirectTarget, statusLine, type Url } from '#terminal/http/url.ts';
 
 const DEADLINE_TIMER = 1;
@@ -26,11 +55,22 @@ const EMPTY_REPLY = 52;
 const REDIRECTS_MAX = 50;
 
 /** curl's last line, unless it is to be silent. */
-const complaint = ({ silent, showError }: CurlOptions, code: number, message: string): readonly ProgramEffect[] =>
-  silent && !showError ? [] : [err(`curl: (${code}) ${message}\n${code === UNTRUSTED ? MORE_DETAILS : ''}`)];
+const complaint = (
+  { silent, showError }: CurlOptions,
+  code: number,
+  message: string,
+): readonly ProgramEffect[] =>
+  silent && !showError
+    ? []
+    : [err(`curl: (${code}) ${message}\n${code === UNTRUSTED ? MORE_DETAILS : ''}`)];
 
 /** A transfer ends with an error. */
-function fail(state: CurlState, code: number, message: string, before: readonly ProgramEffect[] = []): ProgramStep {
+function fail(
+  state: CurlState,
+  code: number,
+  message: string,
+  before: readonly ProgramEffect[] = [],
+): ProgramStep {
   const { options, connection } = state;
   const wasOpened = state.endpoint !== '';
   return step(
@@ -42,7 +82,9 @@ function fail(state: CurlState, code: number, message: string, before: readonly 
     },
     [
       ...before,
-      ...(options.verbose && wasOpened ? [err(`${state.unsaid}* ${message}\n* Closing connection ${connection.number}\n`)] : []),
+      ...(options.verbose && wasOpened
+        ? [err(`${state.unsaid}* ${message}\n* Closing connection ${connection.number}\n`)]
+        : []),
       ...complaint(options, code, message),
       ...(wasOpened ? [{ type: 'cancel', call: state.call } as const] : []),
       { type: 'exit', code },
@@ -83,13 +125,24 @@ function ready(state: CurlState, now: number): ProgramStep {
   const { options } = state;
   if (options.dataFromInput && !state.inputEnded) return step(state, []);
   if (options.dataFile !== undefined)
-    return step(state, [{ type: 'file', file: DATA_FILE, request: { type: 'read', path: options.dataFile } }]);
+    return step(state, [
+      { type: 'file', file: DATA_FILE, request: { type: 'read', path: options.dataFile } },
+    ]);
   return begin(state, now);
 }
 
 /** One of its certificates was read. */
-function loaded(state: CurlState, role: NonNullable<ReturnType<typeof roleOf>>, answer: FileAnswer, now: number): ProgramStep {
-  const next = { ...state, files: { ...state.files, [role]: contentOf(answer) }, awaited: state.awaited - 1 };
+function loaded(
+  state: CurlState,
+  role: NonNullable<ReturnType<typeof roleOf>>,
+  answer: FileAnswer,
+  now: number,
+): ProgramStep {
+  const next = {
+    ...state,
+    files: { ...state.files, [role]: contentOf(answer) },
+    awaited: state.awaited - 1,
+  };
   return next.awaited > 0 ? step(next, []) : ready(next, now);
 }
 
@@ -120,7 +173,11 @@ function begin(before: CurlState, now: number): ProgramStep {
   const glob = globOf(options, turn.target);
   if (glob.type === 'error') {
     const { message, position } = glob;
-    return fail(state, 3, `${message} in URL position ${position}:\n${target.url}\n${' '.repeat(position - 1)}^`);
+    return fail(
+      state,
+      3,
+      `${message} in URL position ${position}:\n${target.url}\n${' '.repeat(position - 1)}^`,
+    );
   }
   const { url: address, values } = urlAt(glob.glob, turn.item);
   const named = target.remoteName ? remoteName(address) : target.output;
@@ -134,7 +191,9 @@ function begin(before: CurlState, now: number): ProgramStep {
   const way = connectionTo(at, url.url);
   if (way.type === 'error') return fail(at, way.code, way.message);
   const timer: readonly ProgramEffect[] =
-    options.maxTime > 0 ? [{ type: 'timer', timer: DEADLINE_TIMER, afterMicros: Math.round(options.maxTime * 1e6) }] : [];
+    options.maxTime > 0
+      ? [{ type: 'timer', timer: DEADLINE_TIMER, afterMicros: Math.round(options.maxTime * 1e6) }]
+      : [];
   const opened = open(at, url.url, way.offer);
   return step(opened.state, [...timer, ...opened.effects]);
 }
@@ -142,7 +201,9 @@ function begin(before: CurlState, now: number): ProgramStep {
 const connectionTo = (
   { options, files }: CurlState,
   { isSecure }: Url,
-): Exclude<OfferResult, { readonly type: 'ok' }> | { readonly type: 'ok'; readonly offer: Connection } =>
+):
+  | Exclude<OfferResult, { readonly type: 'ok' }>
+  | { readonly type: 'ok'; readonly offer: Connection } =>
   isSecure ? curlOffer(options, files) : { type: 'ok', offer: 'plain' };
 
 const globOf = ({ targets, globOff }: CurlOptions, index: number): UrlGlobResult => {
@@ -153,8 +214,11 @@ const globOf = ({ targets, globOff }: CurlOptions, index: number): UrlGlobResult
 /** Whose turn is next; undefined after the last. What never got as far as a request ends its whole address. */
 function turnAfter({ options, turn, endpoint }: CurlState): CurlState['turn'] | undefined {
   const glob = globOf(options, turn.target);
-  if (endpoint !== '' && glob.type === 'ok' && turn.item + 1 < glob.glob.count) return { ...turn, item: turn.item + 1 };
-  return turn.target + 1 < options.targets.length ? { target: turn.target + 1, item: 0 } : undefined;
+  if (endpoint !== '' && glob.type === 'ok' && turn.item + 1 < glob.glob.count)
+    return { ...turn, item: turn.item + 1 };
+  return turn.target + 1 < options.targets.length
+    ? { target: turn.target + 1, item: 0 }
+    : undefined;
 }
 
 /**
@@ -166,14 +230,20 @@ function proceed(next: ProgramStep, now: number): ProgramStep {
   for (;;) {
     const current = state as CurlState | null; // what this program returned before
     const end = effects.find((effect) => effect.type === 'exit');
-    if (current === null || end === undefined || end.code >= SIGNAL_CODES) return { state, effects };
+    if (current === null || end === undefined || end.code >= SIGNAL_CODES)
+      return { state, effects };
     const said = writeOut(current, now - current.startedMicros, end.code);
     const before = [
       ...effects.filter((effect) => effect !== end),
       ...(said.complaints === '' ? [] : [err(said.complaints)]),
       ...(said.text === '' ? [] : [out(said.text)]),
     ];
-    const again = waitToRetry(current, end.code, [...before, { type: 'cancel-timer', timer: DEADLINE_TIMER }], now);
+    const again = waitToRetry(
+      current,
+      end.code,
+      [...before, { type: 'cancel-timer', timer: DEADLINE_TIMER }],
+      now,
+    );
     if (again !== undefined) return again;
     const turn = turnAfter(current);
     if (turn === undefined) return step(current, [...before, end]);
@@ -200,18 +270,28 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
       if (state.awaited > 0) return step({ ...state, inputEnded: true }, []);
       return state.options.dataFromInput && state.call === 0 ? begin(state, now) : step(state, []);
     case 'signal':
-      return step(state, [...(state.unsaid === '' ? [] : [err(state.unsaid)]), { type: 'exit', code: event.signal === 'INT' ? 130 : 143 }]);
+      return step(state, [
+        ...(state.unsaid === '' ? [] : [err(state.unsaid)]),
+        { type: 'exit', code: event.signal === 'INT' ? 130 : 143 },
+      ]);
     case 'timer': {
       if (event.timer === RETRY_TIMER) return begin(state, now);
-      if (event.timer === CONNECTED_TIMER) return step({ ...state, unsaid: '' }, state.unsaid === '' ? [] : [err(state.unsaid)]);
+      if (event.timer === CONNECTED_TIMER)
+        return step({ ...state, unsaid: '' }, state.unsaid === '' ? [] : [err(state.unsaid)]);
       const elapsed = Math.round((now - state.startedMicros) / 1000);
-      return fail(state, 28, `Operation timed out after ${elapsed} milliseconds with ${state.received} bytes received`);
+      return fail(
+        state,
+        28,
+        `Operation timed out after ${elapsed} milliseconds with ${state.received} bytes received`,
+      );
     }
     case 'file': {
       if (event.file === HEADERS_FILE) return step(state, []);
       const role = roleOf(event.file);
       if (role !== undefined) return loaded(state, role, event.answer, now);
-      return event.file === DATA_FILE ? withData(state, event.answer, now) : written(state, event.answer);
+      return event.file === DATA_FILE
+        ? withData(state, event.answer, now)
+        : written(state, event.answer);
     }
     case 'child':
       return step(state, []);
@@ -221,7 +301,8 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
 }
 
 /** What needs no name service. Names that members have answer by themselves. */
-const isAddress = (host: string): boolean => host === 'localhost' || /^[\d.]+$/.test(host) || host.startsWith('[');
+const isAddress = (host: string): boolean =>
+  host === 'localhost' || /^[\d.]+$/.test(host) || host.startsWith('[');
 
 function onCall(state: CurlState, event: CallEvent): ProgramStep {
   const { options } = state;
@@ -229,9 +310,21 @@ function onCall(state: CurlState, event: CallEvent): ProgramStep {
     case 'refused': {
       if (event.why !== undefined) return unconnected({ ...state, unsaid: '' }, event.why);
       const [host, port] = [hostOf(state.endpoint), portOf(state.endpoint)];
-      if (!isAddress(host)) return fail({ ...state, unsaid: '' }, 6, `Could not resolve host: ${host}`);
-      const said = options.verbose ? [err(`* connect to ${addressOf(state.endpoint)} port ${port} failed: Connection refused\n`)] : [];
-      return fail({ ...state, unsaid: '' }, 7, `Failed to connect to ${host} port ${port} after 0 ms: Couldn't connect to server`, said);
+      if (!isAddress(host))
+        return fail({ ...state, unsaid: '' }, 6, `Could not resolve host: ${host}`);
+      const said = options.verbose
+        ? [
+            err(
+              `* connect to ${addressOf(state.endpoint)} port ${port} failed: Connection refused\n`,
+            ),
+          ]
+        : [];
+      return fail(
+        { ...state, unsaid: '' },
+        7,
+        `Failed to connect to ${host} port ${port} after 0 ms: Couldn't connect to server`,
+        said,
+      );
     }
     case 'broken':
       return state.status === 0
@@ -252,11 +345,18 @@ function unconnected(state: CurlState, { code, message }: ConnectionFailure): Pr
   const hint = `# this port speaks plain http: use http://${state.place.url.replace(/^https:\/\//, '')}\n`;
   const failed = fail(state, code, code === EMPTY_REPLY ? 'Empty reply from server' : message);
   if (code !== NO_TLS || !state.terminal || !message.includes('SYSCALL')) return failed;
-  return { ...failed, effects: failed.effects.flatMap((effect) => (effect.type === 'exit' ? [err(hint), effect] : [effect])) };
+  return {
+    ...failed,
+    effects: failed.effects.flatMap((effect) =>
+      effect.type === 'exit' ? [err(hint), effect] : [effect],
+    ),
+  };
 }
 
 const isRedirect = (state: CurlState): boolean =>
-  state.options.follow && [301, 302, 303, 307, 308].includes(state.status) && headerOf(state, 'location') !== undefined;
+  state.options.follow &&
+  [301, 302, 303, 307, 308].includes(state.status) &&
+  headerOf(state, 'location') !== undefined;
 
 function onHead(before: CurlState): ProgramStep {
   const { options } = before;
@@ -268,7 +368,14 @@ function onHead(before: CurlState): ProgramStep {
   const isRefused = options.fail && state.status >= 400;
   const effects: ProgramEffect[] = dumped(state, `${head}\r\n`);
   if (options.verbose)
-    effects.push(err(unsaid + `${head}${isRefused ? '' : '\r\n'}`.replace(/^(?=.)/gm, '< ').replace(/^\r\n/gm, '< \r\n')));
+    effects.push(
+      err(
+        unsaid +
+          `${head}${isRefused ? '' : '\r\n'}`
+            .replace(/^(?=.)/gm, '< ')
+            .replace(/^\r\n/gm, '< \r\n'),
+      ),
+    );
   if (isRefused) return fail(state, HTTP_ERROR, httpError(state), effects);
   if ((options.include || options.head) && !state.place.discard) effects.push(out(`${head}\r\n`));
   return step(state, effects);
@@ -279,7 +386,13 @@ function dumped({ options, redirects }: CurlState, head: string): ProgramEffect[
   const path = options.dumpHeader;
   if (path === undefined) return [];
   if (path === '-') return [out(head)];
-  return [{ type: 'file', file: HEADERS_FILE, request: { type: 'write', path, data: bytesOfText(head), append: redirects > 0 } }];
+  return [
+    {
+      type: 'file',
+      file: HEADERS_FILE,
+      request: { type: 'write', path, data: bytesOfText(head), append: redirects > 0 },
+    },
+  ];
 }
 
 function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
@@ -291,26 +404,45 @@ function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
   if (shown !== '') effects.push(err(shown));
   if (body.length > 0 && !(discard || options.head || isRedirect(state))) effects.push(out(body));
   if (!last) return step(next, effects);
-  if (options.verbose) effects.push(err(`* Connection #${state.connection.number} to host ${hostOf(state.endpoint)} left intact\n`));
+  if (options.verbose)
+    effects.push(
+      err(
+        `* Connection #${state.connection.number} to host ${hostOf(state.endpoint)} left intact\n`,
+      ),
+    );
   if (isRedirect(state)) return follow(next, effects);
   // The only trailer that etcd sends: after a failed call of the gateway.
   if (options.include && !discard && headerOf(state, 'trailer') === 'Grpc-Trailer-Content-Type')
     effects.push(out('Grpc-Trailer-Content-Type: application/grpc\r\n'));
   if (options.failWithBody === true && state.status >= 400)
-    return step(next, [...effects, ...complaint(options, HTTP_ERROR, httpError(state)), { type: 'exit', code: HTTP_ERROR }]);
+    return step(next, [
+      ...effects,
+      ...complaint(options, HTTP_ERROR, httpError(state)),
+      { type: 'exit', code: HTTP_ERROR },
+    ]);
   return step(next, [...effects, { type: 'exit', code: 0 }]);
 }
 
 function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep {
   const { options } = state;
-  if (state.redirects >= REDIRECTS_MAX) return fail(state, 47, `Maximum (${REDIRECTS_MAX}) redirects followed`, before);
+  if (state.redirects >= REDIRECTS_MAX)
+    return fail(state, 47, `Maximum (${REDIRECTS_MAX}) redirects followed`, before);
   const url = redirectTarget(state, headerOf(state, 'location') ?? '');
-  if (url.type === 'error') return fail(state, 3, 'URL using bad/illegal format or missing URL', before);
+  if (url.type === 'error')
+    return fail(state, 3, 'URL using bad/illegal format or missing URL', before);
   // After 301 and 302 a POST becomes a GET without a body, unless -X names the method.
-  const asGet = state.status !== 307 && state.status !== 308 && options.method === undefined && options.data !== undefined;
+  const asGet =
+    state.status !== 307 &&
+    state.status !== 308 &&
+    options.method === undefined &&
+    options.data !== undefined;
   const way = connectionTo(state, url.url);
   if (way.type === 'error') return fail(state, way.code, way.message, before);
-  const opened = open({ ...state, redirects: state.redirects + 1, asGet: state.asGet || asGet, received: 0 }, url.url, way.offer);
+  const opened = open(
+    { ...state, redirects: state.redirects + 1, asGet: state.asGet || asGet, received: 0 },
+    url.url,
+    way.offer,
+  );
   const to = `http${url.url.isSecure ? 's' : ''}://${url.url.host}${url.url.target}`;
   const shown = options.verbose ? [err(`* Issue another request to this URL: '${to}'\n`)] : [];
   return step(opened.state, [...before, ...shown, ...opened.effects]);
@@ -329,7 +461,9 @@ function written(state: CurlState, answer: FileAnswer): ProgramStep {
   const quiet = state.options.silent && !state.options.showError;
   const warning = `Warning: Failed to open the file ${state.place.output ?? ''}: ${answer.message.slice(0, 1).toUpperCase()}${answer.message.slice(1)}\n`;
   return step(state, [
-    ...(quiet ? [] : [err(warning), err(`curl: (${WRITE_ERROR}) Failure writing output to destination\n`)]),
+    ...(quiet
+      ? []
+      : [err(warning), err(`curl: (${WRITE_ERROR}) Failure writing output to destination\n`)]),
     { type: 'exit', code: WRITE_ERROR },
   ]);
 }

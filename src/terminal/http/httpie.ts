@@ -5,8 +5,21 @@ import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
-import { contentOf, curlOffer, fileQuestions, roleOf, type CertificateOptions, type CurlFiles } from '#terminal/http/curl-tls.ts';
-import type { Program, ProgramEffect, ProgramEvent, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import {
+  contentOf,
+  curlOffer,
+  fileQuestions,
+  roleOf,
+  type CertificateOptions,
+  type CurlFiles,
+} from '#terminal/http/curl-tls.ts';
+import type {
+  Program,
+  ProgramEffect,
+  ProgramEvent,
+  ProgramStart,
+  ProgramStep,
+} from '#terminal/program.ts';
 import { parseUrl, percentEncode, statusLine, withQuery } from '#terminal/http/url.ts';
 
 type Header = readonly [string, string];
@@ -32,7 +45,10 @@ const USAGE =
   'usage:\n    http [METHOD] URL [REQUEST_ITEM ...]\n\n  name==value   in the query      name=value   in the JSON body (with -f in a form)\n  name:=json    raw JSON          Name:value   a header\n  -v  the request too   -h  headers only   -b  body only   -f  form\n' +
   '  --verify=FILE, --verify=no   whose servers are trusted   --cert=FILE --cert-key=FILE   what is shown to them\n';
 
-const step = (state: Serializable, effects: readonly ProgramEffect[]): ProgramStep => ({ state, effects });
+const step = (state: Serializable, effects: readonly ProgramEffect[]): ProgramStep => ({
+  state,
+  effects,
+});
 const out = (text: string): ProgramEffect => ({ type: 'stdout', data: utf8(text) });
 const err = (text: string): ProgramEffect => ({ type: 'stderr', data: utf8(text) });
 
@@ -68,15 +84,24 @@ const LONG: Readonly<Record<string, string>> = {
 };
 
 /** Takes `-a USER:PASSWORD` out of the words. */
-function withoutAuth(all: readonly string[]): { readonly words: readonly string[]; readonly auth: string | undefined } {
+function withoutAuth(all: readonly string[]): {
+  readonly words: readonly string[];
+  readonly auth: string | undefined;
+} {
   const at = all.findIndex((word) => word === '-a' || word.startsWith('--auth='));
   if (at < 0) return { words: all, auth: undefined };
   const glued = all[at]?.startsWith('--auth=') === true;
-  return { words: [...all.slice(0, at), ...all.slice(at + (glued ? 1 : 2))], auth: glued ? all[at]?.slice('--auth='.length) : all[at + 1] };
+  return {
+    words: [...all.slice(0, at), ...all.slice(at + (glued ? 1 : 2))],
+    auth: glued ? all[at]?.slice('--auth='.length) : all[at + 1],
+  };
 }
 
 /** Takes `--verify`, `--cert` and `--cert-key` out of the words. */
-function withoutCertificates(all: readonly string[]): { readonly words: readonly string[]; readonly options: CertificateOptions } {
+function withoutCertificates(all: readonly string[]): {
+  readonly words: readonly string[];
+  readonly options: CertificateOptions;
+} {
   const found = new Map<string, string>();
   const words: string[] = [];
   for (let i = 0; i < all.length; i++) {
@@ -105,12 +130,20 @@ function start(s: ProgramStart): ProgramStep {
   const named = /^[A-Za-z]+$/.test(plain[0] ?? '') && plain.length > 1;
   const [address, ...rest] = named ? plain.slice(1) : plain;
   if (address === undefined || words.includes('--help'))
-    return step(null, [address === undefined ? err(USAGE) : out(USAGE), { type: 'exit', code: address === undefined ? 2 : 0 }]);
+    return step(null, [
+      address === undefined ? err(USAGE) : out(USAGE),
+      { type: 'exit', code: address === undefined ? 2 : 0 },
+    ]);
   const items: Items = { query: [], headers: [], body: [], form: [] };
   for (const item of rest)
-    if (!addItem(items, item)) return step(null, [err(`http: error: ${item}: not a request item\n\n${USAGE}`), { type: 'exit', code: 2 }]);
+    if (!addItem(items, item))
+      return step(null, [
+        err(`http: error: ${item}: not a request item\n\n${USAGE}`),
+        { type: 'exit', code: 2 },
+      ]);
   const url = parseUrl(address.startsWith(':') ? `localhost${address}` : address);
-  if (url.type === 'error') return step(null, [err(`http: error: InvalidURL: ${address}\n`), { type: 'exit', code: 1 }]);
+  if (url.type === 'error')
+    return step(null, [err(`http: error: InvalidURL: ${address}\n`), { type: 'exit', code: 1 }]);
   if (url.url.isSecure && s.hasTls !== true)
     return step(null, [
       err(`http: error: members speak http here: use ${address.replace(/^https/i, 'http')}\n`),
@@ -120,14 +153,21 @@ function start(s: ProgramStart): ProgramStep {
   const body =
     items.body.length === 0
       ? EMPTY_BYTES
-      : utf8(form ? items.form.join('&') : `{${items.body.map(([k, v]) => `${JSON.stringify(k)}: ${v}`).join(', ')}}`);
+      : utf8(
+          form
+            ? items.form.join('&')
+            : `{${items.body.map(([k, v]) => `${JSON.stringify(k)}: ${v}`).join(', ')}}`,
+        );
   const method = named ? (plain[0] ?? '').toUpperCase() : items.body.length > 0 ? 'POST' : 'GET';
   const target = withQuery(url.url.target, items.query.join('&'));
   const type: readonly Header[] =
     body.length === 0
       ? []
       : [
-          ['Content-Type', form ? 'application/x-www-form-urlencoded; charset=utf-8' : 'application/json'],
+          [
+            'Content-Type',
+            form ? 'application/x-www-form-urlencoded; charset=utf-8' : 'application/json',
+          ],
           ['Content-Length', String(body.length)],
         ];
   const headers: readonly Header[] = [
@@ -158,18 +198,35 @@ function start(s: ProgramStart): ProgramStep {
         ),
       ]
     : [];
-  const request = { type: 'open-http', call: 1, endpoint: url.url.endpoint, method, target, headers, body } as const;
+  const request = {
+    type: 'open-http',
+    call: 1,
+    endpoint: url.url.endpoint,
+    method,
+    target,
+    headers,
+    body,
+  } as const;
   if (!url.url.isSecure) return step(state, [...shown, { ...request, connection: 'plain' }]);
   const questions = fileQuestions(options);
-  const waiting: Waiting = { request: { ...request, endpoint: `https://${request.endpoint}` }, options, files: {}, left: questions.length };
-  const next = questions.length === 0 ? dial({ ...state, waiting }, waiting) : step({ ...state, waiting }, questions);
+  const waiting: Waiting = {
+    request: { ...request, endpoint: `https://${request.endpoint}` },
+    options,
+    files: {},
+    left: questions.length,
+  };
+  const next =
+    questions.length === 0
+      ? dial({ ...state, waiting }, waiting)
+      : step({ ...state, waiting }, questions);
   return { state: next.state, effects: [...shown, ...next.effects] };
 }
 
 /** With all certificates there it goes to the server. */
 function dial(state: HttpieState, { request, options, files }: Waiting): ProgramStep {
   const way = curlOffer(options, files);
-  if (way.type === 'error') return step(state, [err(`http: error: OSError: ${way.message}\n`), { type: 'exit', code: 1 }]);
+  if (way.type === 'error')
+    return step(state, [err(`http: error: OSError: ${way.message}\n`), { type: 'exit', code: 1 }]);
   return step({ ...state, waiting: undefined }, [{ ...request, connection: way.offer }]);
 }
 
@@ -177,7 +234,11 @@ function onFile(state: HttpieState, file: number, answer: FileAnswer): ProgramSt
   const { waiting } = state;
   const role = roleOf(file);
   if (waiting === undefined || role === undefined) return step(state, []);
-  const next = { ...waiting, files: { ...waiting.files, [role]: contentOf(answer) }, left: waiting.left - 1 };
+  const next = {
+    ...waiting,
+    files: { ...waiting.files, [role]: contentOf(answer) },
+    left: waiting.left - 1,
+  };
   return next.left === 0 ? dial(state, next) : step({ ...state, waiting: next }, []);
 }
 
@@ -192,7 +253,9 @@ function pretty(node: JsonNode, indent: string): string {
         : `{\n${entries.map(([k, v]) => `${inner}${JSON.stringify(k)}: ${pretty(v, inner)}`).join(',\n')}\n${indent}}`;
     }
     case 'array':
-      return node.items.length === 0 ? '[]' : `[\n${node.items.map((i) => inner + pretty(i, inner)).join(',\n')}\n${indent}]`;
+      return node.items.length === 0
+        ? '[]'
+        : `[\n${node.items.map((i) => inner + pretty(i, inner)).join(',\n')}\n${indent}]`;
     case 'string':
       return JSON.stringify(node.text);
     case 'number':
@@ -214,7 +277,8 @@ function shownBody(state: HttpieState): string {
 function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
   const state = plain as HttpieState | null; // what this program returned before
   if (state === null) return step(plain, []);
-  if (event.type === 'signal') return step(state, [{ type: 'exit', code: event.signal === 'INT' ? 130 : 143 }]);
+  if (event.type === 'signal')
+    return step(state, [{ type: 'exit', code: event.signal === 'INT' ? 130 : 143 }]);
   if (event.type === 'file') return onFile(state, event.file, event.answer);
   if (event.type !== 'call') return step(plain, []);
   const call = event.event;
@@ -230,20 +294,30 @@ function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
       );
     }
     case 'http-body': {
-      if (state.stream && !call.last) return step(state, state.body ? [{ type: 'stdout', data: call.body }] : []);
+      if (state.stream && !call.last)
+        return step(state, state.body ? [{ type: 'stdout', data: call.body }] : []);
       const received = concatBytes([state.received, call.body]);
       const next = { ...state, received };
       return call.last
-        ? step(next, [...(state.body && received.length > 0 ? [out(shownBody(next))] : []), { type: 'exit', code: 0 }])
+        ? step(next, [
+            ...(state.body && received.length > 0 ? [out(shownBody(next))] : []),
+            { type: 'exit', code: 0 },
+          ])
         : step(next, []);
     }
     case 'refused': {
       const { why } = call;
-      const kind = why === undefined ? 'ConnectionError: [Errno 111] Connection refused' : `SSLError: ${why.message}`;
+      const kind =
+        why === undefined
+          ? 'ConnectionError: [Errno 111] Connection refused'
+          : `SSLError: ${why.message}`;
       return step(state, [err(`http: error: ${kind}\n`), { type: 'exit', code: 1 }]);
     }
     default:
-      return step(state, [err('http: error: ConnectionError: Connection aborted\n'), { type: 'exit', code: 1 }]);
+      return step(state, [
+        err('http: error: ConnectionError: Connection aborted\n'),
+        { type: 'exit', code: 1 },
+      ]);
   }
 }
 

@@ -38,13 +38,23 @@ describe('curl takes one address for several', () => {
     ['a}', 'unmatched close brace/bracket', 33],
     ['a]', 'unmatched close brace/bracket', 33],
   ] as const)('%s: %s', (end, message, position) => {
-    expect(parseUrlGlob(`http://127.0.0.1:23790/version?${end}`)).toEqual({ type: 'error', message, position });
+    expect(parseUrlGlob(`http://127.0.0.1:23790/version?${end}`)).toEqual({
+      type: 'error',
+      message,
+      position,
+    });
   });
 
   test('a range of millions costs nothing before it is asked for; one beyond counting is refused', () => {
     const parsed = parseUrlGlob('h:1/[0-999999999]');
     expect(parsed).toMatchObject({ type: 'ok', glob: { count: 1_000_000_000 } });
-    expect(parseUrlGlob('h:1/[0-999999999][0-999999999]')).toMatchObject({ type: 'error', message: 'range overflow' });
-    expect(parseUrlGlob('{a}'.repeat(101))).toMatchObject({ type: 'error', message: 'too many globs' });
+    expect(parseUrlGlob('h:1/[0-999999999][0-999999999]')).toMatchObject({
+      type: 'error',
+      message: 'range overflow',
+    });
+    expect(parseUrlGlob('{a}'.repeat(101))).toMatchObject({
+      type: 'error',
+      message: 'too many globs',
+    });
   });
 });

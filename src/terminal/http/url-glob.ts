@@ -30,7 +30,11 @@ export type UrlGlobResult =
 /** curl has the same limit. */
 const GLOBS_MAX = 100;
 
-const problem = (message: string, position: number): UrlGlobResult => ({ type: 'error', message, position });
+const problem = (message: string, position: number): UrlGlobResult => ({
+  type: 'error',
+  message,
+  position,
+});
 
 /** Reads an address. */
 export function parseUrlGlob(url: string): UrlGlobResult {
@@ -58,7 +62,10 @@ export function parseUrlGlob(url: string): UrlGlobResult {
 }
 
 /** The address of that index, from 0, and what each glob stands for in it. */
-export function urlAt(glob: UrlGlob, index: number): { readonly url: string; readonly values: readonly string[] } {
+export function urlAt(
+  glob: UrlGlob,
+  index: number,
+): { readonly url: string; readonly values: readonly string[] } {
   let rest = index;
   let url = '';
   const values: string[] = [];
@@ -84,12 +91,17 @@ function globValue(glob: Glob, index: number): string {
 }
 
 /** What begins no glob: other characters, `\[`, `[]`, an IPv6 address. */
-function literalAt(url: string, at: number): { readonly text: string; readonly end: number } | undefined {
+function literalAt(
+  url: string,
+  at: number,
+): { readonly text: string; readonly end: number } | undefined {
   const ch = url[at] ?? '';
   const next = url[at + 1] ?? '';
   if (ch === '\\' && next !== '' && '{}[]'.includes(next)) return { text: next, end: at + 2 };
   if (ch === '[') {
-    const address = /^\[(?:|[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F.:]*(?:%[\w.-]+)?)\]/.exec(url.slice(at, at + 64))?.[0];
+    const address = /^\[(?:|[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F.:]*(?:%[\w.-]+)?)\]/.exec(
+      url.slice(at, at + 64),
+    )?.[0];
     return address === undefined ? undefined : { text: address, end: at + address.length };
   }
   return '{}]'.includes(ch) ? undefined : { text: ch, end: at + 1 };
@@ -100,7 +112,11 @@ type GlobRead =
   | { readonly type: 'error'; readonly message: string; readonly position: number };
 
 function readSet(url: string, start: number): GlobRead {
-  const failed = (message: string, position: number): GlobRead => ({ type: 'error', message, position });
+  const failed = (message: string, position: number): GlobRead => ({
+    type: 'error',
+    message,
+    position,
+  });
   const values: string[] = [];
   let value = '';
   for (let at = start + 1; at < url.length; at++) {
@@ -131,8 +147,13 @@ function readRange(url: string, start: number): GlobRead {
   const from = letters ? first.charCodeAt(0) : Number(low);
   const to = letters ? last.charCodeAt(0) : Number(high);
   const step = Number(stepText ?? '1');
-  if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to)) return bad(start + (low ?? '').length + 3);
-  const isBad = step < 1 || to < from || (to === from ? step !== 1 : step > to - from) || (letters && to - from > 25);
+  if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to))
+    return bad(start + (low ?? '').length + 3);
+  const isBad =
+    step < 1 ||
+    to < from ||
+    (to === from ? step !== 1 : step > to - from) ||
+    (letters && to - from > 25);
   if (isBad) return bad(start + whole.length + 1);
   const width = low?.startsWith('0') === true ? low.length : 0;
   return {

@@ -23,9 +23,13 @@ const SCHEMES = ['http', 'https'];
 /** Reads an address; `http://` may be left out. */
 export function parseUrl(text: string): UrlResult {
   const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase();
-  if (scheme !== undefined && !SCHEMES.includes(scheme)) return { type: 'error', reason: 'scheme', scheme };
+  if (scheme !== undefined && !SCHEMES.includes(scheme))
+    return { type: 'error', reason: 'scheme', scheme };
   const rest = scheme === undefined ? text : text.slice(scheme.length + 3);
-  const match = /^(?:[^/?#@]*@)?(\[[0-9a-fA-F:.]+\]|[^/?#:\s]+)(?::(\d{1,5}))?([/?][^#\s]*)?(?:#.*)?$/.exec(rest);
+  const match =
+    /^(?:[^/?#@]*@)?(\[[0-9a-fA-F:.]+\]|[^/?#:\s]+)(?::(\d{1,5}))?([/?][^#\s]*)?(?:#.*)?$/.exec(
+      rest,
+    );
   if (match === null) return { type: 'error', reason: 'malformed', scheme: scheme ?? '' };
   const [, name = '', port, tail = '/'] = match;
   return {
@@ -55,13 +59,20 @@ function withoutDots(target: string): string {
   return `/${out.join('/')}${query}`;
 }
 
-const placeOf = ({ endpoint, host, isSecure }: Url): Omit<Url, 'target'> => ({ endpoint, host, isSecure });
+const placeOf = ({ endpoint, host, isSecure }: Url): Omit<Url, 'target'> => ({
+  endpoint,
+  host,
+  isSecure,
+});
 
 /** Where a Location header leads. */
 export function redirectTarget(from: Url, location: string): UrlResult {
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(location)) return parseUrl(location);
   const base = from.target.replace(/[?#].*/, '').replace(/(?<![^/])[^/]*$/, '');
-  return { type: 'ok', url: { ...placeOf(from), target: location.startsWith('/') ? location : base + location } };
+  return {
+    type: 'ok',
+    url: { ...placeOf(from), target: location.startsWith('/') ? location : base + location },
+  };
 }
 
 /** Percent-encodes everything but letters, digits and `-._~`. */
@@ -79,4 +90,5 @@ export const withQuery = (target: string, query: string): string =>
   query === '' ? target : `${target}${target.includes('?') ? '&' : '?'}${query}`;
 
 /** The first line of a response as Go's server writes it. */
-export const statusLine = (status: number): string => `HTTP/1.1 ${status} ${statusTextOf(status) || `status code ${status}`}`;
+export const statusLine = (status: number): string =>
+  `HTTP/1.1 ${status} ${statusTextOf(status) || `status code ${status}`}`;

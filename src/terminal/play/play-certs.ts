@@ -2,28 +2,60 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import { flagBoolean, flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
+import {
+  flagBoolean,
+  flagNumber,
+  flagText,
+  type FlagKind,
+  type PlayWords,
+} from '#terminal/play/play-flags.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
-export const CERTS_FLAGS: Readonly<Record<string, FlagKind>> = { dir: 'text', ca: 'text', hosts: 'text', days: 'count', expired: 'switch' };
+export const CERTS_FLAGS: Readonly<Record<string, FlagKind>> = {
+  dir: 'text',
+  ca: 'text',
+  hosts: 'text',
+  days: 'count',
+  expired: 'switch',
+};
 
 const NAMES_MAX = 20;
 const DAYS_MAX = 36_500;
 const NAME = /^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$/;
 
-export function readCerts({ words, flags }: PlayWords, head: Word): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
-  const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
+export function readCerts(
+  { words, flags }: PlayWords,
+  head: Word,
+): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
+  const problem = (message: string, column: number): SyntaxProblem => ({
+    type: 'error',
+    message,
+    column,
+  });
   const names = words.length === 0 ? ['server', 'client'] : words.map((word) => word.text);
   const authority = flagText(flags, 'ca') ?? 'ca';
-  const wrong = [...words, { text: authority, column: head.column }].find((word) => !NAME.test(word.text));
+  const wrong = [...words, { text: authority, column: head.column }].find(
+    (word) => !NAME.test(word.text),
+  );
   if (wrong !== undefined)
-    return problem(`play certs: a name has letters, digits and ._@-, and ${goQuote(wrong.text)} is none`, wrong.column);
-  if (names.includes(authority)) return problem(`play certs: ${authority} is the authority: --ca gives it another name`, head.column);
-  if (names.length > NAMES_MAX) return problem(`play certs makes ${NAMES_MAX} at once`, head.column);
+    return problem(
+      `play certs: a name has letters, digits and ._@-, and ${goQuote(wrong.text)} is none`,
+      wrong.column,
+    );
+  if (names.includes(authority))
+    return problem(
+      `play certs: ${authority} is the authority: --ca gives it another name`,
+      head.column,
+    );
+  if (names.length > NAMES_MAX)
+    return problem(`play certs makes ${NAMES_MAX} at once`, head.column);
   const days = flagNumber(flags, 'days') ?? 365;
-  if (days < 1 || days > DAYS_MAX) return problem(`--days: from 1 to ${DAYS_MAX}, not ${days}`, head.column);
-  const hosts = (flagText(flags, 'hosts') ?? 'localhost,127.0.0.1').split(',').filter((host) => host !== '');
+  if (days < 1 || days > DAYS_MAX)
+    return problem(`--days: from 1 to ${DAYS_MAX}, not ${days}`, head.column);
+  const hosts = (flagText(flags, 'hosts') ?? 'localhost,127.0.0.1')
+    .split(',')
+    .filter((host) => host !== '');
   const settings = {
     names,
     authority,

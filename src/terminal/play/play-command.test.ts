@@ -14,7 +14,11 @@ const play = (line: string): unknown => {
 describe('play', () => {
   test('commands on members', () => {
     expect(play('kill leader')).toEqual({ type: 'kill', nodes: ['leader'], powerLoss: false });
-    expect(play('kill etcd-1 --power-loss 2')).toEqual({ type: 'kill', nodes: ['etcd-1', '2'], powerLoss: true });
+    expect(play('kill etcd-1 --power-loss 2')).toEqual({
+      type: 'kill',
+      nodes: ['etcd-1', '2'],
+      powerLoss: true,
+    });
     expect(play('restart etcd-1,etcd-2')).toEqual({ type: 'restart', nodes: ['etcd-1', 'etcd-2'] });
     expect(play('freeze followers')).toEqual({ type: 'freeze', nodes: ['followers'] });
     expect(play('start etcd-4')).toEqual({ type: 'start-member', node: 'etcd-4', changes: {} });
@@ -34,7 +38,10 @@ describe('play', () => {
     });
   });
   test('the network', () => {
-    expect(play('partition etcd-1,etcd-2 / etcd-3')).toEqual({ type: 'partition', sides: [['etcd-1', 'etcd-2'], ['etcd-3']] });
+    expect(play('partition etcd-1,etcd-2 / etcd-3')).toEqual({
+      type: 'partition',
+      sides: [['etcd-1', 'etcd-2'], ['etcd-3']],
+    });
     expect(play('link etcd-1 > etcd-2 --cut')).toEqual({
       type: 'link',
       from: 'etcd-1',
@@ -51,18 +58,39 @@ describe('play', () => {
     });
     expect(play('heal')).toEqual({ type: 'heal' });
     expect(play('decide 42 grant')).toEqual({ type: 'decide', event: 42, does: 'grant' });
-    expect(play('decide 42 commit 12')).toEqual({ type: 'decide', event: 42, does: 'commit', index: 12 });
-    expect(play('message 42 --delay 5ms')).toEqual({ type: 'message', event: 42, action: 'delay', delayMicros: 5000 });
+    expect(play('decide 42 commit 12')).toEqual({
+      type: 'decide',
+      event: 42,
+      does: 'commit',
+      index: 12,
+    });
+    expect(play('message 42 --delay 5ms')).toEqual({
+      type: 'message',
+      event: 42,
+      action: 'delay',
+      delayMicros: 5000,
+    });
   });
   test('the session', () => {
     expect(play('new --nodes 5 --seed 7 --prevote=false --latency 2ms..8ms')).toEqual({
       type: 'new',
       options: { nodes: 5, seed: 7, preVote: false, latency: { minMicros: 2000, maxMicros: 8000 } },
     });
-    expect(play('new --break vote-twice,no-pre-vote')).toEqual({ type: 'new', options: { broken: ['vote-twice', 'no-pre-vote'] } });
+    expect(play('new --break vote-twice,no-pre-vote')).toEqual({
+      type: 'new',
+      options: { broken: ['vote-twice', 'no-pre-vote'] },
+    });
     expect(play('run 1.5s')).toEqual({ type: 'run', micros: 1_500_000 });
-    expect(play('until "term > 3" --within 5s')).toEqual({ type: 'until', condition: 'term > 3', withinMicros: 5_000_000 });
-    expect(play('run until "leader"')).toEqual({ type: 'until', condition: 'leader', withinMicros: 60_000_000 });
+    expect(play('until "term > 3" --within 5s')).toEqual({
+      type: 'until',
+      condition: 'term > 3',
+      withinMicros: 5_000_000,
+    });
+    expect(play('run until "leader"')).toEqual({
+      type: 'until',
+      condition: 'leader',
+      withinMicros: 60_000_000,
+    });
     expect(play('until commit >= 10 on all')).toMatchObject({ type: 'until' });
     expect(play('status')).toEqual({ type: 'status' });
     expect(play('')).toEqual({ type: 'help' });

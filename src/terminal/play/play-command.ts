@@ -41,10 +41,16 @@ interface CommandEntry {
   readonly read: Reader;
 }
 
-const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
+const problem = (message: string, column: number): SyntaxProblem => ({
+  type: 'error',
+  message,
+  column,
+});
 const noMore = (split: PlayWords, head: Word, command: PlayCommand): PlayResult => {
   const [extra] = split.words;
-  return extra === undefined ? { type: 'ok', command } : problem(`play ${head.text} takes no ${goQuote(extra.text)}`, extra.column);
+  return extra === undefined
+    ? { type: 'ok', command }
+    : problem(`play ${head.text} takes no ${goQuote(extra.text)}`, extra.column);
 };
 
 const COMMANDS: Readonly<Record<string, CommandEntry>> = {
@@ -78,7 +84,10 @@ const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   },
   start: { flags: START_FLAGS, read: readStart },
   ...FAULT_COMMANDS,
-  traffic: { flags: TRAFFIC_FLAGS, read: (split, head, context) => readTraffic(split, head, context?.members) },
+  traffic: {
+    flags: TRAFFIC_FLAGS,
+    read: (split, head, context) => readTraffic(split, head, context?.members),
+  },
   run: { flags: { within: 'time' }, read: readRun },
   until: { flags: { within: 'time' }, read: readUntil },
   break: { flags: {}, read: readBreak },
@@ -105,7 +114,10 @@ export function parsePlay(words: readonly Word[], context?: PlayContext): PlayRe
   if (head === undefined) return { type: 'ok', command: { type: 'help' } };
   const entry = Object.hasOwn(COMMANDS, head.text) ? COMMANDS[head.text] : undefined;
   if (entry === undefined) {
-    const hint = head.text === 'member' ? 'members are added and removed with `etcdctl member`' : `there are ${PLAY_COMMANDS.join(', ')}`;
+    const hint =
+      head.text === 'member'
+        ? 'members are added and removed with `etcdctl member`'
+        : `there are ${PLAY_COMMANDS.join(', ')}`;
     return problem(`unknown command play ${head.text}: ${hint}`, head.column);
   }
   const split = splitFlags(head.text, rest, entry.flags);
@@ -113,32 +125,49 @@ export function parsePlay(words: readonly Word[], context?: PlayContext): PlayRe
 }
 
 /** Rules to break on purpose, separated by commas; undefined without the flag. */
-function readBroken(flags: PlayWords['flags'], head: Word): readonly BrokenRule[] | undefined | SyntaxProblem {
+function readBroken(
+  flags: PlayWords['flags'],
+  head: Word,
+): readonly BrokenRule[] | undefined | SyntaxProblem {
   const names = flagText(flags, 'break')?.split(',');
   if (names === undefined) return undefined;
   const rules = BROKEN_RULES.filter((rule) => names.includes(rule));
   const unknown = names.find((name) => !rules.some((rule) => rule === name));
-  return unknown === undefined ? rules : problem(`--break: no rule ${goQuote(unknown)}: there are ${BROKEN_RULES.join(', ')}`, head.column);
+  return unknown === undefined
+    ? rules
+    : problem(
+        `--break: no rule ${goQuote(unknown)}: there are ${BROKEN_RULES.join(', ')}`,
+        head.column,
+      );
 }
 
 function readNew(split: PlayWords, head: Word): PlayResult {
   const { flags } = split;
   const nodes = flagNumber(flags, 'nodes');
-  if (nodes !== undefined && (nodes < 1 || nodes > NODES_MAX)) return problem(`--nodes: from 1 to ${NODES_MAX}, not ${nodes}`, head.column);
+  if (nodes !== undefined && (nodes < 1 || nodes > NODES_MAX))
+    return problem(`--nodes: from 1 to ${NODES_MAX}, not ${nodes}`, head.column);
   const profile = flagText(flags, 'profile');
   if (profile !== undefined && profileOf(profile) === undefined)
     return problem(`--profile: ${PROFILE_CHOICE}, not ${goQuote(profile)}`, head.column);
   if (flagBoolean(flags, 'enable-v2') === true && isFrom(profile ?? DEFAULT_PROFILE, '3.6'))
-    return problem('--enable-v2: etcd 3.6 has no v2 API any more; 3.5 has it (--profile 3.5)', head.column);
+    return problem(
+      '--enable-v2: etcd 3.6 has no v2 API any more; 3.5 has it (--profile 3.5)',
+      head.column,
+    );
   const storageText = flagText(flags, 'storage');
-  const storage: 'sync' | 'async' | undefined = storageText === 'sync' || storageText === 'async' ? storageText : undefined;
-  if (storage !== storageText) return problem(`--storage: sync or async, not ${goQuote(storageText ?? '')}`, head.column);
+  const storage: 'sync' | 'async' | undefined =
+    storageText === 'sync' || storageText === 'async' ? storageText : undefined;
+  if (storage !== storageText)
+    return problem(`--storage: sync or async, not ${goQuote(storageText ?? '')}`, head.column);
   const electionMicros = flagNumber(flags, 'election-timeout');
   const heartbeatMicros = flagNumber(flags, 'heartbeat');
   const heartbeat = heartbeatMicros ?? 100_000;
   const election = electionMicros ?? 1_000_000;
   if (heartbeat < 1000 || election < 5 * heartbeat)
-    return problem('--election-timeout must be at least 5 times --heartbeat, and that at least 1ms (etcd refuses less)', head.column);
+    return problem(
+      '--election-timeout must be at least 5 times --heartbeat, and that at least 1ms (etcd refuses less)',
+      head.column,
+    );
   const broken = readBroken(flags, head);
   if (broken !== undefined && 'message' in broken) return broken;
   const clientPort = flagNumber(flags, 'client-port');
@@ -174,7 +203,8 @@ function readNew(split: PlayWords, head: Word): PlayResult {
 
 function readRun(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
   const [first, ...rest] = split.words;
-  if (first === undefined) return problem('play run needs a duration, such as play run 500ms', head.column);
+  if (first === undefined)
+    return problem('play run needs a duration, such as play run 500ms', head.column);
   if (first.text === 'until') return readUntil({ ...split, words: rest }, first, context);
   const time = parseMicros(first.text);
   if (time.type === 'error') return problem(time.message, first.column);
@@ -184,19 +214,28 @@ function readRun(split: PlayWords, head: Word, context: PlayContext | undefined)
 
 function readLoad(split: PlayWords, head: Word): PlayResult {
   const [file, ...more] = split.words;
-  if (file === undefined) return problem('play load needs a file, such as one that `play script > run.play` made', head.column);
+  if (file === undefined)
+    return problem(
+      'play load needs a file, such as one that `play script > run.play` made',
+      head.column,
+    );
   return noMore({ ...split, words: more }, head, { type: 'load', path: file.text });
 }
 
 function readPossible(split: PlayWords, head: Word): PlayResult {
   const [file, ...more] = split.words;
-  if (file === undefined) return problem('play possible needs a file with a member a line, such as etcd-1 leader 3: 1 1 3', head.column);
+  if (file === undefined)
+    return problem(
+      'play possible needs a file with a member a line, such as etcd-1 leader 3: 1 1 3',
+      head.column,
+    );
   return noMore({ ...split, words: more }, head, { type: 'possible', path: file.text });
 }
 
 function readUntil(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
   const [first] = split.words;
-  if (first === undefined) return problem('play until needs a condition, such as play until "leader"', head.column);
+  if (first === undefined)
+    return problem('play until needs a condition, such as play until "leader"', head.column);
   const read = readCondition(split.words, first, context);
   if (read.type === 'error') return read;
   const withinMicros = flagNumber(split.flags, 'within') ?? UNTIL_WITHIN_MICROS;
@@ -210,25 +249,41 @@ function readCondition(
 ): { readonly type: 'ok'; readonly condition: string } | SyntaxProblem {
   const condition = words.length === 1 ? first.text : joinWords(words);
   const parsed = parsePredicate(condition, context);
-  if (parsed.type === 'error') return problem(`${parsed.message} (in the condition, at ${parsed.column})`, first.column);
+  if (parsed.type === 'error')
+    return problem(`${parsed.message} (in the condition, at ${parsed.column})`, first.column);
   return { type: 'ok', condition };
 }
 
 /** `play break "COND"`, `list`, `delete N|all`, `enable N`, `disable N`. */
 function readBreak(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
   const [first, number, extra] = split.words;
-  const action = (command: BreakAction): PlayResult => ({ type: 'ok', command: { type: 'break', action: command } });
-  if (first === undefined) return problem('play break needs a condition, or list, delete N, enable N, disable N', head.column);
-  const verb = (['list', 'delete', 'enable', 'disable'] as const).find((word) => !first.quoted && word === first.text);
+  const action = (command: BreakAction): PlayResult => ({
+    type: 'ok',
+    command: { type: 'break', action: command },
+  });
+  if (first === undefined)
+    return problem(
+      'play break needs a condition, or list, delete N, enable N, disable N',
+      head.column,
+    );
+  const verb = (['list', 'delete', 'enable', 'disable'] as const).find(
+    (word) => !first.quoted && word === first.text,
+  );
   if (verb === undefined) {
     const read = readCondition(split.words, first, context);
     return read.type === 'error' ? read : action({ type: 'add', condition: read.condition });
   }
-  if (verb === 'list') return number === undefined ? action({ type: 'list' }) : problem('play break list takes nothing', number.column);
+  if (verb === 'list')
+    return number === undefined
+      ? action({ type: 'list' })
+      : problem('play break list takes nothing', number.column);
   if (extra !== undefined) return problem(`play break ${verb} takes one number`, extra.column);
   if (verb === 'delete' && number?.text === 'all') return action({ type: 'delete-all' });
   if (number === undefined || !/^\d{1,6}$/.test(number.text))
-    return problem(`play break ${verb} needs the number of a breakpoint: play break list shows them`, number?.column ?? head.column);
+    return problem(
+      `play break ${verb} needs the number of a breakpoint: play break list shows them`,
+      number?.column ?? head.column,
+    );
   return action({ type: verb, id: Number(number.text) });
 }
 
@@ -240,7 +295,10 @@ function joinWords(words: readonly Word[]): string {
   let text = '';
   let previous: Word | undefined;
   for (const word of words) {
-    const joined = previous !== undefined && (previous.text === '>' || previous.text === '<') && word.column === previous.column + 1;
+    const joined =
+      previous !== undefined &&
+      (previous.text === '>' || previous.text === '<') &&
+      word.column === previous.column + 1;
     // A condition has no escapes such as `\n`, so only quotes and backslashes are escaped.
     const written = word.quoted ? `"${word.text.replace(/["\\]/g, '\\$&')}"` : word.text;
     text += `${previous === undefined || joined ? '' : ' '}${written}`;

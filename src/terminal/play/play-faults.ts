@@ -8,9 +8,23 @@ import { goQuote } from '#base/text/go-quote.ts';
 import { PROFILE_CHOICE, profileOf, profileOfVersion } from '#base/etcd-version.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import { defined, flagBoolean, flagNumber, flagRange, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
+import {
+  defined,
+  flagBoolean,
+  flagNumber,
+  flagRange,
+  flagText,
+  type FlagKind,
+  type PlayWords,
+} from '#terminal/play/play-flags.ts';
 import { checkNode, readNodes, ROLES, type PlayContext } from '#terminal/play/play-nodes.ts';
-import type { DiskSettings, LinkSettings, NodeRef, PlayCommand, SimCommand } from '#terminal/sim-command.ts';
+import type {
+  DiskSettings,
+  LinkSettings,
+  NodeRef,
+  PlayCommand,
+  SimCommand,
+} from '#terminal/sim-command.ts';
 
 type FaultResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 type Reader = (split: PlayWords, head: Word, context: PlayContext | undefined) => FaultResult;
@@ -20,8 +34,15 @@ interface FaultEntry {
   readonly read: Reader;
 }
 
-const sim = (command: SimCommand): FaultResult => ({ type: 'ok', command: { type: 'world', command } });
-const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
+const sim = (command: SimCommand): FaultResult => ({
+  type: 'ok',
+  command: { type: 'world', command },
+});
+const problem = (message: string, column: number): SyntaxProblem => ({
+  type: 'error',
+  message,
+  column,
+});
 
 type MakeCommand = (nodes: readonly NodeRef[], flags: PlayWords['flags']) => SimCommand;
 
@@ -39,7 +60,8 @@ const readRestart: Reader = (split, head, context) => {
   const version = flagText(split.flags, 'etcd');
   if (version === undefined) return sim({ type: 'restart', nodes: nodes.nodes });
   const etcd = profileOf(version) ?? profileOfVersion(version);
-  if (etcd === undefined) return problem(`--etcd: ${PROFILE_CHOICE}, not ${goQuote(version)}`, head.column);
+  if (etcd === undefined)
+    return problem(`--etcd: ${PROFILE_CHOICE}, not ${goQuote(version)}`, head.column);
   return sim({ type: 'restart', nodes: nodes.nodes, etcd });
 };
 
@@ -58,7 +80,11 @@ export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
   kill: { flags: { 'power-loss': 'switch', at: 'text', term: 'switch' }, read: readKill },
   crash: {
     flags: { reason: 'text' },
-    read: onNodes((nodes, flags) => ({ type: 'crash', nodes, ...defined({ reason: flagText(flags, 'reason') }) })),
+    read: onNodes((nodes, flags) => ({
+      type: 'crash',
+      nodes,
+      ...defined({ reason: flagText(flags, 'reason') }),
+    })),
   },
   restart: { flags: { etcd: 'text' }, read: readRestart },
   freeze: { flags: {}, read: onActors((nodes) => ({ type: 'freeze', nodes })) },
@@ -68,12 +94,23 @@ export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
   isolate: { flags: {}, read: onActors((nodes) => ({ type: 'isolate', nodes })) },
   timeout: {
     flags: { 'step-down': 'switch' },
-    read: onNodes((nodes, flags) => ({ type: 'timeout', nodes, ...(flagBoolean(flags, 'step-down') === true ? { stepDown: true } : {}) })),
+    read: onNodes((nodes, flags) => ({
+      type: 'timeout',
+      nodes,
+      ...(flagBoolean(flags, 'step-down') === true ? { stepDown: true } : {}),
+    })),
   },
   partition: { flags: {}, read: readPartition },
   heal: { flags: { all: 'switch' }, read: readHeal },
   link: {
-    flags: { cut: 'switch', latency: 'latency', loss: 'percent', duplicate: 'percent', reorder: 'percent', bandwidth: 'bandwidth' },
+    flags: {
+      cut: 'switch',
+      latency: 'latency',
+      loss: 'percent',
+      duplicate: 'percent',
+      reorder: 'percent',
+      bandwidth: 'bandwidth',
+    },
     read: readLink,
   },
   disk: {
@@ -91,7 +128,10 @@ export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
   clock: { flags: { rate: 'rate', jump: 'jump' }, read: readClock },
   timers: { flags: {}, read: readTimers },
   client: { flags: { retry: 'text' }, read: readClient },
-  message: { flags: { drop: 'switch', duplicate: 'switch', deliver: 'switch', delay: 'time' }, read: readMessage },
+  message: {
+    flags: { drop: 'switch', duplicate: 'switch', deliver: 'switch', delay: 'time' },
+    read: readMessage,
+  },
   decide: { flags: {}, read: readDecide },
 };
 
@@ -99,21 +139,36 @@ function readKill(split: PlayWords, head: Word, context: PlayContext | undefined
   const at = flagText(split.flags, 'at');
   const nodes = readNodes(split.words, head, context, at === undefined ? context?.clients : []);
   if (nodes.type === 'error') return nodes;
-  if (at !== undefined && !/^\w{1,64}$/.test(at)) return problem(`${goQuote(at)} is no name of a crash point`, head.column);
+  if (at !== undefined && !/^\w{1,64}$/.test(at))
+    return problem(`${goQuote(at)} is no name of a crash point`, head.column);
   const powerLoss = flagBoolean(split.flags, 'power-loss') ?? false;
   const isAsked = flagBoolean(split.flags, 'term') ?? false;
   if (isAsked && (powerLoss || at !== undefined))
-    return problem('--term lets a process end by itself: neither --power-loss nor --at goes with it', head.column);
-  return sim({ type: 'kill', nodes: nodes.nodes, powerLoss, ...(at === undefined ? {} : { at }), ...(isAsked ? { term: true } : {}) });
+    return problem(
+      '--term lets a process end by itself: neither --power-loss nor --at goes with it',
+      head.column,
+    );
+  return sim({
+    type: 'kill',
+    nodes: nodes.nodes,
+    powerLoss,
+    ...(at === undefined ? {} : { at }),
+    ...(isAsked ? { term: true } : {}),
+  });
 }
 
 function readHeal({ words, flags }: PlayWords): FaultResult {
   const [extra] = words;
-  if (extra !== undefined) return problem(`play heal takes no ${goQuote(extra.text)}`, extra.column);
+  if (extra !== undefined)
+    return problem(`play heal takes no ${goQuote(extra.text)}`, extra.column);
   return sim(flagBoolean(flags, 'all') === true ? { type: 'heal', all: true } : { type: 'heal' });
 }
 
-function readPartition(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readPartition(
+  split: PlayWords,
+  head: Word,
+  context: PlayContext | undefined,
+): FaultResult {
   const sides: (readonly NodeRef[])[] = [];
   let side: Word[] = [];
   for (const word of [...split.words, undefined]) {
@@ -122,7 +177,10 @@ function readPartition(split: PlayWords, head: Word, context: PlayContext | unde
       continue;
     }
     if (side.length === 0)
-      return problem('play partition needs members on each side: play partition etcd-1,etcd-2 / etcd-3', word?.column ?? head.column);
+      return problem(
+        'play partition needs members on each side: play partition etcd-1,etcd-2 / etcd-3',
+        word?.column ?? head.column,
+      );
     const nodes = readNodes(side, head, context, context?.clients);
     if (nodes.type === 'error') return nodes;
     sides.push(nodes.nodes);
@@ -138,16 +196,24 @@ function readPartition(split: PlayWords, head: Word, context: PlayContext | unde
 
 function readLink(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
   const [from, arrow, to, extra] = split.words;
-  const usage = 'play link needs two ends: play link etcd-1 > etcd-2 --cut, or <> for both directions';
-  if (from === undefined || arrow === undefined || to === undefined || (arrow.text !== '>' && arrow.text !== '<>'))
+  const usage =
+    'play link needs two ends: play link etcd-1 > etcd-2 --cut, or <> for both directions';
+  if (
+    from === undefined ||
+    arrow === undefined ||
+    to === undefined ||
+    (arrow.text !== '>' && arrow.text !== '<>')
+  )
     return problem(usage, arrow?.column ?? head.column);
-  if (extra !== undefined) return problem(`play link takes no ${goQuote(extra.text)}`, extra.column);
+  if (extra !== undefined)
+    return problem(`play link takes no ${goQuote(extra.text)}`, extra.column);
   for (const end of [from, to]) {
     const checked = checkNode(end.text, end.column, context, context?.clients);
     if (checked !== undefined) return checked;
   }
   // `leader <> followers` and `all <> all` stand for every two different ones.
-  if (from.text === to.text && !ROLES.has(from.text)) return problem('a link has two different ends', to.column);
+  if (from.text === to.text && !ROLES.has(from.text))
+    return problem('a link has two different ends', to.column);
   const { flags } = split;
   const settings: LinkSettings = defined({
     cut: flagBoolean(flags, 'cut'),
@@ -157,7 +223,11 @@ function readLink(split: PlayWords, head: Word, context: PlayContext | undefined
     reorder: flagNumber(flags, 'reorder'),
     bandwidth: flagNumber(flags, 'bandwidth'),
   });
-  if (flags.size === 0) return problem('play link needs --cut, --latency, --loss, --duplicate, --reorder or --bandwidth', head.column);
+  if (flags.size === 0)
+    return problem(
+      'play link needs --cut, --latency, --loss, --duplicate, --reorder or --bandwidth',
+      head.column,
+    );
   return sim({ type: 'link', from: from.text, to: to.text, both: arrow.text === '<>', settings });
 }
 
@@ -166,9 +236,13 @@ function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined
   if (nodes.type === 'error') return nodes;
   const { flags } = split;
   if (flags.size === 0)
-    return problem('play disk needs --latency, --backend-latency, --full, --fail-fsync, --tear or --corrupt', head.column);
+    return problem(
+      'play disk needs --latency, --backend-latency, --full, --fail-fsync, --tear or --corrupt',
+      head.column,
+    );
   const corruptFile = flagText(flags, 'file');
-  if (corruptFile !== undefined && !flags.has('corrupt')) return problem('--file says where --corrupt flips a bit', head.column);
+  if (corruptFile !== undefined && !flags.has('corrupt'))
+    return problem('--file says where --corrupt flips a bit', head.column);
   if (corruptFile !== undefined && !DATA_FILE.test(corruptFile))
     return problem(
       `--file: wal, snap or a file such as wal/0000000000000000-0000000000000000.wal, not ${goQuote(corruptFile)}`,
@@ -182,7 +256,12 @@ function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined
     full: flagBoolean(flags, 'full'),
     failFsync: flagBoolean(flags, 'fail-fsync'),
     tear: typeof tear === 'number' ? tear : tear === false ? (false as const) : undefined,
-    corrupt: typeof corrupt === 'number' ? corrupt : corrupt === undefined ? undefined : ('random' as const),
+    corrupt:
+      typeof corrupt === 'number'
+        ? corrupt
+        : corrupt === undefined
+          ? undefined
+          : ('random' as const),
     corruptFile,
   });
   return sim({ type: 'disk', nodes: nodes.nodes, settings });
@@ -191,58 +270,104 @@ function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined
 function readClock(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
   const nodes = readNodes(split.words, head, context, context?.clients);
   if (nodes.type === 'error') return nodes;
-  const settings = defined({ rate: flagNumber(split.flags, 'rate'), jumpMicros: flagNumber(split.flags, 'jump') });
+  const settings = defined({
+    rate: flagNumber(split.flags, 'rate'),
+    jumpMicros: flagNumber(split.flags, 'jump'),
+  });
   return split.flags.size === 0
-    ? problem('play clock needs --rate, such as --rate 1.2, or --jump, such as --jump 5s or --jump=-5s', head.column)
+    ? problem(
+        'play clock needs --rate, such as --rate 1.2, or --jump, such as --jump 5s or --jump=-5s',
+        head.column,
+      )
     : sim({ type: 'clock', nodes: nodes.nodes, ...settings });
 }
 
 function readTimers(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
   const [mode, ...words] = split.words;
   if (mode?.text !== 'align' && mode?.text !== 'spread')
-    return problem('play timers needs align or spread, and members if not all are meant', mode?.column ?? head.column);
+    return problem(
+      'play timers needs align or spread, and members if not all are meant',
+      mode?.column ?? head.column,
+    );
   if (words.length === 0) return sim({ type: 'timers', nodes: ['all'], mode: mode.text });
   const nodes = readNodes(words, head, context);
-  return nodes.type === 'error' ? nodes : sim({ type: 'timers', nodes: nodes.nodes, mode: mode.text });
+  return nodes.type === 'error'
+    ? nodes
+    : sim({ type: 'timers', nodes: nodes.nodes, mode: mode.text });
 }
 
-function readClient({ words, flags }: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readClient(
+  { words, flags }: PlayWords,
+  head: Word,
+  context: PlayContext | undefined,
+): FaultResult {
   const [name, extra] = words;
-  if (name === undefined) return problem('play client needs a client: play client you --retry blind', head.column);
-  if (extra !== undefined) return problem(`play client takes one client, not ${goQuote(extra.text)} too`, extra.column);
-  if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(name.text)) return problem(`${goQuote(name.text)} is no name of a client`, name.column);
-  if (context?.members.includes(name.text) === true) return problem(`${name.text} is a member, not a client`, name.column);
+  if (name === undefined)
+    return problem('play client needs a client: play client you --retry blind', head.column);
+  if (extra !== undefined)
+    return problem(`play client takes one client, not ${goQuote(extra.text)} too`, extra.column);
+  if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(name.text))
+    return problem(`${goQuote(name.text)} is no name of a client`, name.column);
+  if (context?.members.includes(name.text) === true)
+    return problem(`${name.text} is a member, not a client`, name.column);
   const retry = flagText(flags, 'retry');
   if (retry !== 'none' && retry !== 'blind')
-    return problem(`play client needs --retry none or --retry blind${retry === undefined ? '' : `, not ${goQuote(retry)}`}`, head.column);
+    return problem(
+      `play client needs --retry none or --retry blind${retry === undefined ? '' : `, not ${goQuote(retry)}`}`,
+      head.column,
+    );
   return sim({ type: 'client', client: name.text, retry });
 }
 
 function readMessage(split: PlayWords, head: Word): FaultResult {
   const [event, extra] = split.words;
   if (event === undefined || !/^\d{1,16}$/.test(event.text))
-    return problem('play message needs the number of the event that sent it', event?.column ?? head.column);
-  if (extra !== undefined) return problem(`play message takes no ${goQuote(extra.text)}`, extra.column);
+    return problem(
+      'play message needs the number of the event that sent it',
+      event?.column ?? head.column,
+    );
+  if (extra !== undefined)
+    return problem(`play message takes no ${goQuote(extra.text)}`, extra.column);
   const delay = flagNumber(split.flags, 'delay');
-  const chosen = (['drop', 'duplicate', 'deliver'] as const).filter((action) => flagBoolean(split.flags, action) === true);
+  const chosen = (['drop', 'duplicate', 'deliver'] as const).filter(
+    (action) => flagBoolean(split.flags, action) === true,
+  );
   const [action] = chosen;
   if (chosen.length + (delay === undefined ? 0 : 1) !== 1)
-    return problem('play message needs one of --drop, --duplicate, --deliver, --delay D', head.column);
-  return sim({ type: 'message', event: Number(event.text), action: action ?? 'delay', delayMicros: delay ?? 0 });
+    return problem(
+      'play message needs one of --drop, --duplicate, --deliver, --delay D',
+      head.column,
+    );
+  return sim({
+    type: 'message',
+    event: Number(event.text),
+    action: action ?? 'delay',
+    delayMicros: delay ?? 0,
+  });
 }
 
 /** A decision for a member, by hand. */
 function readDecide({ words }: PlayWords, head: Word): FaultResult {
   const [event, what, index, extra] = words;
   if (event === undefined || !/^\d{1,16}$/.test(event.text))
-    return problem('play decide needs the number of the event that sent the message', event?.column ?? head.column);
+    return problem(
+      'play decide needs the number of the event that sent the message',
+      event?.column ?? head.column,
+    );
   const does = DECISIONS.find((name) => name === what?.text);
   if (does === undefined)
-    return problem(`play decide needs what the member does with the message: one of ${DECISIONS.join(', ')}`, what?.column ?? head.column);
+    return problem(
+      `play decide needs what the member does with the message: one of ${DECISIONS.join(', ')}`,
+      what?.column ?? head.column,
+    );
   const tooMuch = takesIndex(does) ? extra : index;
-  if (tooMuch !== undefined) return problem(`play decide ${does} takes no ${goQuote(tooMuch.text)}`, tooMuch.column);
+  if (tooMuch !== undefined)
+    return problem(`play decide ${does} takes no ${goQuote(tooMuch.text)}`, tooMuch.column);
   if (!takesIndex(does)) return sim({ type: 'decide', event: Number(event.text), does });
   if (index === undefined || !/^\d{1,15}$/.test(index.text))
-    return problem(`play decide ${does} needs an index of the log: play decide ${event.text} ${does} 12`, index?.column ?? head.column);
+    return problem(
+      `play decide ${does} needs an index of the log: play decide ${event.text} ${does} 12`,
+      index?.column ?? head.column,
+    );
   return sim({ type: 'decide', event: Number(event.text), does, index: Number(index.text) });
 }

@@ -34,7 +34,11 @@ export interface PlayWords {
  * Separates flags from words; flags may stand anywhere before a `--`.
  * @param kinds the flags that the command knows
  */
-export function splitFlags(command: string, words: readonly Word[], kinds: Readonly<Record<string, FlagKind>>): PlayWords | SyntaxProblem {
+export function splitFlags(
+  command: string,
+  words: readonly Word[],
+  kinds: Readonly<Record<string, FlagKind>>,
+): PlayWords | SyntaxProblem {
   const positional: Word[] = [];
   const flags = new Map<string, FlagValue>();
   for (let i = 0; i < words.length; i++) {
@@ -51,26 +55,37 @@ export function splitFlags(command: string, words: readonly Word[], kinds: Reado
     }
     const name = match[1] ?? '';
     const kind = kinds[name];
-    if (kind === undefined) return { type: 'error', message: unknownFlag(command, name, Object.keys(kinds)), column: word.column };
-    if (flags.has(name)) return { type: 'error', message: `--${name} is given twice`, column: word.column };
+    if (kind === undefined)
+      return {
+        type: 'error',
+        message: unknownFlag(command, name, Object.keys(kinds)),
+        column: word.column,
+      };
+    if (flags.has(name))
+      return { type: 'error', message: `--${name} is given twice`, column: word.column };
     let text = match[2];
     if (text === undefined && kind === 'switch') text = 'true';
     if (text === undefined && kind === 'place') text = 'random';
     if (text === undefined) text = words[++i]?.text;
-    if (text === undefined) return { type: 'error', message: `--${name} needs a value`, column: word.column };
+    if (text === undefined)
+      return { type: 'error', message: `--${name} needs a value`, column: word.column };
     const value = flagValue(kind, text);
-    if (value.type === 'error') return { type: 'error', message: `--${name}: ${value.message}`, column: word.column };
+    if (value.type === 'error')
+      return { type: 'error', message: `--${name}: ${value.message}`, column: word.column };
     flags.set(name, value.value);
   }
   return { type: 'ok', words: positional, flags };
 }
 
 function unknownFlag(command: string, name: string, known: readonly string[]): string {
-  const list = known.length === 0 ? 'it takes none' : `it takes ${known.map((k) => `--${k}`).join(', ')}`;
+  const list =
+    known.length === 0 ? 'it takes none' : `it takes ${known.map((k) => `--${k}`).join(', ')}`;
   return `play ${command} has no flag --${name}: ${list}`;
 }
 
-type ValueResult = { readonly type: 'ok'; readonly value: FlagValue } | { readonly type: 'error'; readonly message: string };
+type ValueResult =
+  | { readonly type: 'ok'; readonly value: FlagValue }
+  | { readonly type: 'error'; readonly message: string };
 
 function flagValue(kind: FlagKind, text: string): ValueResult {
   switch (kind) {
@@ -123,7 +138,15 @@ function flagValue(kind: FlagKind, text: string): ValueResult {
   }
 }
 
-const BYTE_UNITS: Readonly<Record<string, number>> = { B: 1, KB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 };
+const BYTE_UNITS: Readonly<Record<string, number>> = {
+  B: 1,
+  KB: 1e3,
+  MB: 1e6,
+  GB: 1e9,
+  KiB: 2 ** 10,
+  MiB: 2 ** 20,
+  GiB: 2 ** 30,
+};
 
 /** Bytes a second: `64KiB/s`, `1.5MB`; `off` is 0, no limit. */
 function readBandwidth(text: string): ValueResult {
@@ -132,7 +155,10 @@ function readBandwidth(text: string): ValueResult {
   const bytes = Math.round(Number(match?.[1] ?? NaN) * (BYTE_UNITS[match?.[2] ?? ''] ?? NaN));
   return bytes >= 1
     ? { type: 'ok', value: bytes }
-    : { type: 'error', message: `bytes a second such as 64KiB/s or 10MB, or off, not ${JSON.stringify(text)}` };
+    : {
+        type: 'error',
+        message: `bytes a second such as 64KiB/s or 10MB, or off, not ${JSON.stringify(text)}`,
+      };
 }
 
 export const flagBoolean = (flags: PlayWords['flags'], name: string): boolean | undefined => {
@@ -153,7 +179,9 @@ export const flagRange = (flags: PlayWords['flags'], name: string): LatencyRange
 };
 
 /** Drops keys whose value is undefined, for optional properties that must be absent. */
-export function defined<T extends Readonly<Record<string, unknown>>>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+export function defined<T extends Readonly<Record<string, unknown>>>(
+  fields: T,
+): { [K in keyof T]?: Exclude<T[K], undefined> } {
   const out: { [K in keyof T]?: Exclude<T[K], undefined> } = {};
   // The keys of fields are keyof T.
   for (const key of Object.keys(fields) as (keyof T)[]) {

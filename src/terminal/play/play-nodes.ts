@@ -15,7 +15,11 @@ export interface PlayContext {
   readonly events?: readonly string[];
 }
 
-const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
+const problem = (message: string, column: number): SyntaxProblem => ({
+  type: 'error',
+  message,
+  column,
+});
 
 type NodesResult = { readonly type: 'ok'; readonly nodes: readonly NodeRef[] } | SyntaxProblem;
 /** References that mean whoever fits. */
@@ -32,13 +36,20 @@ export function readNodes(
   for (const word of words) {
     let column = word.column;
     for (const name of word.text.split(',')) {
-      const checked = name === '' ? problem('a member is missing', column) : checkNode(name, column, context, clients);
+      const checked =
+        name === ''
+          ? problem('a member is missing', column)
+          : checkNode(name, column, context, clients);
       if (checked !== undefined) return checked;
       if (!nodes.includes(name)) nodes.push(name);
       column += name.length + 1;
     }
   }
-  if (nodes.length === 0) return problem(`play ${head.text} needs a member: a name, a number, leader, followers or all`, head.column);
+  if (nodes.length === 0)
+    return problem(
+      `play ${head.text} needs a member: a name, a number, leader, followers or all`,
+      head.column,
+    );
   return { type: 'ok', nodes };
 }
 
@@ -48,9 +59,19 @@ export function checkNode(
   context: PlayContext | undefined,
   clients: readonly string[] = [],
 ): SyntaxProblem | undefined {
-  if (!/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name)) return problem(`${goQuote(name)} is no name of a member`, column);
-  if (context === undefined || ROLES.has(name) || context.members.includes(name) || clients.includes(name)) return undefined;
+  if (!/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name))
+    return problem(`${goQuote(name)} is no name of a member`, column);
+  if (
+    context === undefined ||
+    ROLES.has(name) ||
+    context.members.includes(name) ||
+    clients.includes(name)
+  )
+    return undefined;
   const number = /^\d+$/.test(name) ? Number(name) : 0;
   if (number >= 1 && number <= context.members.length) return undefined;
-  return problem(`no member ${goQuote(name)}: there are ${[...context.members, ...clients].join(', ')}`, column);
+  return problem(
+    `no member ${goQuote(name)}: there are ${[...context.members, ...clients].join(', ')}`,
+    column,
+  );
 }

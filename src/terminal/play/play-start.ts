@@ -5,7 +5,13 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import { defined, flagBoolean, flagNumber, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
+import {
+  defined,
+  flagBoolean,
+  flagNumber,
+  type FlagKind,
+  type PlayWords,
+} from '#terminal/play/play-flags.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const START_FLAGS: Readonly<Record<string, FlagKind>> = {
@@ -21,14 +27,24 @@ export const START_FLAGS: Readonly<Record<string, FlagKind>> = {
   'strict-reconfig-check': 'switch',
 };
 
-const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
+const problem = (message: string, column: number): SyntaxProblem => ({
+  type: 'error',
+  message,
+  column,
+});
 
 /** The member may be one that the run does not know yet. */
-export function readStart({ words, flags }: PlayWords, head: Word): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
+export function readStart(
+  { words, flags }: PlayWords,
+  head: Word,
+): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
   const [node, extra] = words;
-  if (node === undefined) return problem('play start needs a member: play start etcd-4', head.column);
-  if (extra !== undefined) return problem(`play start takes one member, not ${goQuote(extra.text)} too`, extra.column);
-  if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text)) return problem(`${goQuote(node.text)} is no name of a member`, node.column);
+  if (node === undefined)
+    return problem('play start needs a member: play start etcd-4', head.column);
+  if (extra !== undefined)
+    return problem(`play start takes one member, not ${goQuote(extra.text)} too`, extra.column);
+  if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
+    return problem(`${goQuote(node.text)} is no name of a member`, node.column);
   const changes = defined({
     forceNewCluster: flagBoolean(flags, 'force-new-cluster'),
     snapshotCount: flagNumber(flags, 'snapshot-count'),
@@ -41,5 +57,8 @@ export function readStart({ words, flags }: PlayWords, head: Word): { readonly t
     maxRequestBytes: flagNumber(flags, 'max-request-bytes'),
     strictReconfigCheck: flagBoolean(flags, 'strict-reconfig-check'),
   });
-  return { type: 'ok', command: { type: 'world', command: { type: 'start-member', node: node.text, changes } } };
+  return {
+    type: 'ok',
+    command: { type: 'world', command: { type: 'start-member', node: node.text, changes } },
+  };
 }

@@ -88,13 +88,20 @@ export class PredicateCursor {
     return this.#compared(what, /^\d{1,15}(?:\.\d{1,9})?$/, 'a number');
   }
 
-  #compared(what: string, pattern: RegExp, kind: string): Read<{ readonly comparison: Comparison; readonly value: number }> {
+  #compared(
+    what: string,
+    pattern: RegExp,
+    kind: string,
+  ): Read<{ readonly comparison: Comparison; readonly value: number }> {
     const token = this.peek();
     const comparison = this.#comparison();
-    if (token?.type !== 'sign' || comparison === undefined) return this.problem(`${what} is a number: compare it, as in ${what} >= 3`);
+    if (token?.type !== 'sign' || comparison === undefined)
+      return this.problem(`${what} is a number: compare it, as in ${what} >= 3`);
     this.#at++;
     const number = this.#number(pattern, `${what} is compared with ${kind}`);
-    return number.type === 'error' ? number : { type: 'ok', value: { comparison, value: number.value } };
+    return number.type === 'error'
+      ? number
+      : { type: 'ok', value: { comparison, value: number.value } };
   }
 
   whole(message: string): Read<number> {
@@ -122,17 +129,28 @@ export class PredicateCursor {
     const node = this.node();
     if (node.type === 'error') return node;
     const { value: name } = node;
-    return { type: 'ok', value: name === 'any' || name === 'all' || name === 'majority' ? { type: name } : { type: 'node', node: name } };
+    return {
+      type: 'ok',
+      value:
+        name === 'any' || name === 'all' || name === 'majority'
+          ? { type: name }
+          : { type: 'node', node: name },
+    };
   }
 
   node(): Read<string> {
     const token = this.peek();
     if (token === undefined || token.type === 'sign')
-      return this.problem('a member is missing: a name, a number, leader, followers, all, any or majority');
+      return this.problem(
+        'a member is missing: a name, a number, leader, followers, all, any or majority',
+      );
     const number = /^\d+$/.test(token.text) ? Number(token.text) : 0;
     const { members } = this.names;
     const isKnown =
-      members === undefined || SCOPE_NODES.has(token.text) || members.includes(token.text) || (number >= 1 && number <= members.length);
+      members === undefined ||
+      SCOPE_NODES.has(token.text) ||
+      members.includes(token.text) ||
+      (number >= 1 && number <= members.length);
     if (!isKnown) return this.problem(`no member ${token.shown}: there are ${members.join(', ')}`);
     this.#at++;
     return { type: 'ok', value: token.text };

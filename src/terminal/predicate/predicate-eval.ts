@@ -2,7 +2,14 @@
 
 import { unreachable } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
-import type { Changing, Comparison, NumberQuantity, JobStatus, Predicate, Scope } from '#terminal/predicate/predicate.ts';
+import type {
+  Changing,
+  Comparison,
+  NumberQuantity,
+  JobStatus,
+  Predicate,
+  Scope,
+} from '#terminal/predicate/predicate.ts';
 
 /** What a member shows of itself at any time; the member's own status fits. */
 export interface PredicateStatus {
@@ -44,7 +51,11 @@ export interface PredicateSim {
   /** Term of the entry at an index of a member's log; 0 if it has none there. */
   entryTerm(member: number, index: number): number;
   /** Messages of a type on their way between members; `from`, `to`: indices, undefined for any. */
-  messagesInFlight(kind: string, from: readonly number[] | undefined, to: readonly number[] | undefined): number;
+  messagesInFlight(
+    kind: string,
+    from: readonly number[] | undefined,
+    to: readonly number[] | undefined,
+  ): number;
   /** Faults in force, of a member or client or of the whole world. */
   faultsInForce(node: string | undefined): number;
   /** Raised alarms as a member knows them. */
@@ -85,7 +96,10 @@ export function workingLeader(members: readonly PredicateMember[]): PredicateMem
   return members.find((leader) => {
     const { id, term, role, voters } = leader.status;
     if (!live(leader) || role !== 'leader') return false;
-    const followers = members.filter((m) => live(m) && voters.includes(m.status.id) && m.status.term === term && m.status.lead === id);
+    const followers = members.filter(
+      (m) =>
+        live(m) && voters.includes(m.status.id) && m.status.term === term && m.status.lead === id,
+    );
     return followers.length * 2 > voters.length;
   });
 }
@@ -99,7 +113,8 @@ export function resolveNodes(members: readonly PredicateMember[], node: string):
   const leader = workingLeader(members);
   if (node === 'all' || node === 'any' || node === 'majority') return indices;
   if (node === 'leader') return leader === undefined ? [] : [members.indexOf(leader)];
-  if (node === 'followers') return indices.filter((i) => members[i] !== leader && members[i]?.alive === true);
+  if (node === 'followers')
+    return indices.filter((i) => members[i] !== leader && members[i]?.alive === true);
   const byName = members.findIndex((m) => m.name === node);
   if (byName >= 0) return [byName];
   const number = /^\d+$/.test(node) ? Number(node) : 0;
@@ -124,14 +139,20 @@ function compare(a: number, comparison: Comparison, b: number): boolean {
 }
 
 /** Whether a statement holds in a scope; over no live member nothing holds. */
-function holds(sim: PredicateSim, scope: Scope, test: (member: PredicateMember, index: number) => boolean): boolean {
+function holds(
+  sim: PredicateSim,
+  scope: Scope,
+  test: (member: PredicateMember, index: number) => boolean,
+): boolean {
   const members = sim.members();
   const chosen = scope.type === 'node' ? resolveNodes(members, scope.node) : [...members.keys()];
   const living = chosen.flatMap((index) => {
     const member = members[index];
     return member !== undefined && live(member) ? [{ member, index }] : [];
   });
-  const passing = living.filter(({ member, index }) => test(member, index)).map(({ member }) => member);
+  const passing = living
+    .filter(({ member, index }) => test(member, index))
+    .map(({ member }) => member);
   switch (scope.type) {
     case 'any':
       return passing.length > 0;
@@ -145,13 +166,21 @@ function holds(sim: PredicateSim, scope: Scope, test: (member: PredicateMember, 
 }
 
 /** Whether members are a majority of the voters, by the leader's configuration; without one, of all members. */
-function isMajority(members: readonly PredicateMember[], some: readonly PredicateMember[]): boolean {
+function isMajority(
+  members: readonly PredicateMember[],
+  some: readonly PredicateMember[],
+): boolean {
   const voters = workingLeader(members)?.status.voters;
   if (voters === undefined) return some.length * 2 > members.length;
   return some.filter(({ status }) => voters.includes(status.id)).length * 2 > voters.length;
 }
 
-function quantity(sim: PredicateSim, member: PredicateMember, index: number, name: NumberQuantity): number {
+function quantity(
+  sim: PredicateSim,
+  member: PredicateMember,
+  index: number,
+  name: NumberQuantity,
+): number {
   const s = member.status;
   switch (name) {
     case 'term':
@@ -184,7 +213,11 @@ function quantity(sim: PredicateSim, member: PredicateMember, index: number, nam
 }
 
 /** @param node `none` for a member that has not voted in its term */
-function isVoteFor(members: readonly PredicateMember[], { status }: PredicateMember, node: string): boolean {
+function isVoteFor(
+  members: readonly PredicateMember[],
+  { status }: PredicateMember,
+  node: string,
+): boolean {
   if (node === 'none') return status.vote === NO_NODE;
   return resolveNodes(members, node).some((i) => members[i]?.status.id === status.vote);
 }
@@ -195,7 +228,11 @@ function liveness(sim: PredicateSim, what: 'alive' | 'frozen' | 'dead', node: st
   return (
     chosen.length > 0 &&
     chosen.every((i) =>
-      what === 'alive' ? members[i]?.alive === true : what === 'dead' ? members[i]?.alive === false : members[i]?.frozen === true,
+      what === 'alive'
+        ? members[i]?.alive === true
+        : what === 'dead'
+          ? members[i]?.alive === false
+          : members[i]?.frozen === true,
     )
   );
 }
@@ -222,7 +259,9 @@ export function hasMoments(p: Predicate): boolean {
     case 'not':
       return hasMoments(p.operand);
     default:
-      return p.type === 'changes' || p.type === 'steps-down' || p.type === 'event' || p.type === 'log';
+      return (
+        p.type === 'changes' || p.type === 'steps-down' || p.type === 'event' || p.type === 'log'
+      );
   }
 }
 
@@ -269,12 +308,15 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
       return sim.changed(p, '', `${sim.outcomes(of.outcome)}`);
     default: {
       // Every member is looked at, so that all of them are remembered.
-      return holds(sim, scope, (member, i) => sim.changed(p, member.name, valueOf(sim, of, member, i)));
+      return holds(sim, scope, (member, i) =>
+        sim.changed(p, member.name, valueOf(sim, of, member, i)),
+      );
     }
   }
 }
 
-const leadersOf = (sim: PredicateSim): number => sim.members().filter((m) => live(m) && m.status.role === 'leader').length;
+const leadersOf = (sim: PredicateSim): number =>
+  sim.members().filter((m) => live(m) && m.status.role === 'leader').length;
 
 /** Whether a condition holds now. */
 export function evaluate(p: Predicate, sim: PredicateSim): boolean {
@@ -294,7 +336,10 @@ export function evaluate(p: Predicate, sim: PredicateSim): boolean {
   }
 }
 
-function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' | 'not' }>, sim: PredicateSim): boolean {
+function evaluateStatement(
+  p: Exclude<Predicate, { readonly type: 'and' | 'or' | 'not' }>,
+  sim: PredicateSim,
+): boolean {
   switch (p.type) {
     case 'has-leader':
       return workingLeader(sim.members()) !== undefined;
@@ -309,12 +354,17 @@ function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' |
     case 'liveness':
       return liveness(sim, p.what, p.node);
     case 'number':
-      return holds(sim, p.scope, (m, i) => compare(quantity(sim, m, i, p.quantity), p.comparison, p.value));
+      return holds(sim, p.scope, (m, i) =>
+        compare(quantity(sim, m, i, p.quantity), p.comparison, p.value),
+      );
     case 'role':
       return holds(
         sim,
         p.scope,
-        (m) => (p.role === 'learner' ? m.status.learner : !m.status.learner && m.status.role === p.role) === p.equal,
+        (m) =>
+          (p.role === 'learner'
+            ? m.status.learner
+            : !m.status.learner && m.status.role === p.role) === p.equal,
       );
     case 'vote':
       return holds(sim, p.scope, (m) => isVoteFor(sim.members(), m, p.node) === p.equal);
@@ -324,7 +374,9 @@ function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' |
         return (p.value === undefined ? value !== undefined : value === p.value) === p.equal;
       });
     case 'entry':
-      return holds(sim, p.scope, (_, i) => compare(sim.entryTerm(i, p.index), p.comparison, p.value));
+      return holds(sim, p.scope, (_, i) =>
+        compare(sim.entryTerm(i, p.index), p.comparison, p.value),
+      );
     case 'messages': {
       const ends = (node: string | undefined): readonly number[] | undefined =>
         node === undefined ? undefined : resolveNodes(sim.members(), node);
@@ -333,7 +385,9 @@ function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' |
     case 'faults':
       return compare(sim.faultsInForce(p.node), p.comparison, p.value);
     case 'alarm':
-      return holds(sim, p.scope, (_, i) => (p.alarm === 'any' ? sim.alarms(i).length > 0 : sim.alarms(i).includes(p.alarm)));
+      return holds(sim, p.scope, (_, i) =>
+        p.alarm === 'any' ? sim.alarms(i).length > 0 : sim.alarms(i).includes(p.alarm),
+      );
     case 'lease':
       return holds(sim, p.scope, (_, i) => sim.leases(i).includes(p.id));
     case 'lease-of':
@@ -350,7 +404,9 @@ function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' |
     case 'outcomes':
       return compare(sim.outcomes(p.outcome), p.comparison, p.value);
     case 'violated':
-      return p.property === undefined ? sim.violations().length > 0 : sim.violations().includes(p.property);
+      return p.property === undefined
+        ? sim.violations().length > 0
+        : sim.violations().includes(p.property);
     case 'steps-down':
       return holds(sim, p.scope, (_, i) => sim.steppedDown(i));
     case 'event':
@@ -370,5 +426,7 @@ function happened(sim: PredicateSim, kind: string, scope: Scope): boolean {
   const members = sim.members();
   const chosen = scope.type === 'node' ? resolveNodes(members, scope.node) : [...members.keys()];
   const passing = chosen.filter((i) => sim.happened(kind, i)).length;
-  return scope.type === 'majority' ? passing * 2 > chosen.length : chosen.length > 0 && passing === chosen.length;
+  return scope.type === 'majority'
+    ? passing * 2 > chosen.length
+    : chosen.length > 0 && passing === chosen.length;
 }

@@ -8,7 +8,9 @@ import { readStatement, type StatementResult } from '#terminal/predicate/predica
 import { PredicateCursor, type PredicateNames } from '#terminal/predicate/predicate-cursor.ts';
 import { tokenize, type PredicateProblem } from '#terminal/predicate/predicate-tokens.ts';
 
-export type PredicateResult = { readonly type: 'ok'; readonly predicate: Predicate } | PredicateProblem;
+export type PredicateResult =
+  | { readonly type: 'ok'; readonly predicate: Predicate }
+  | PredicateProblem;
 
 const DEPTH_MAX = 64;
 /** Statements in one condition. */
@@ -26,7 +28,11 @@ export function parsePredicate(text: string, names: PredicateNames = {}): Predic
   if (result.type === 'error') return result;
   const extra = cursor.peek();
   if (extra !== undefined)
-    return { type: 'error', message: `unexpected ${extra.shown}: join conditions with and, or`, column: extra.column };
+    return {
+      type: 'error',
+      message: `unexpected ${extra.shown}: join conditions with and, or`,
+      column: extra.column,
+    };
   return result;
 }
 
@@ -47,7 +53,11 @@ class Parser {
     return this.#chain('and', depth, (d) => this.#not(d));
   }
 
-  #chain(type: 'and' | 'or', depth: number, operand: (depth: number) => PredicateResult): PredicateResult {
+  #chain(
+    type: 'and' | 'or',
+    depth: number,
+    operand: (depth: number) => PredicateResult,
+  ): PredicateResult {
     let left = operand(depth);
     while (left.type === 'ok' && this.#cursor.accept(type)) {
       const right = operand(depth);
@@ -62,14 +72,17 @@ class Parser {
     if (depth > DEPTH_MAX) return cursor.problem(`nested deeper than ${DEPTH_MAX}`);
     if (cursor.accept('not')) {
       const operand = this.#not(depth + 1);
-      return operand.type === 'error' ? operand : { type: 'ok', predicate: { type: 'not', operand: operand.predicate } };
+      return operand.type === 'error'
+        ? operand
+        : { type: 'ok', predicate: { type: 'not', operand: operand.predicate } };
     }
     if (cursor.accept('(')) {
       const inner = this.or(depth + 1);
       if (inner.type === 'ok' && !cursor.accept(')')) return cursor.problem('missing )');
       return inner;
     }
-    if (++this.#statements > STATEMENTS_MAX) return cursor.problem(`more than ${STATEMENTS_MAX} statements`);
+    if (++this.#statements > STATEMENTS_MAX)
+      return cursor.problem(`more than ${STATEMENTS_MAX} statements`);
     const read: StatementResult = readStatement(cursor);
     return read;
   }

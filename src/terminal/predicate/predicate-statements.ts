@@ -13,16 +13,24 @@ import {
 import type { PredicateCursor, Read } from '#terminal/predicate/predicate-cursor.ts';
 import type { PredicateProblem } from '#terminal/predicate/predicate-tokens.ts';
 
-export type StatementResult = { readonly type: 'ok'; readonly predicate: Predicate } | PredicateProblem;
+export type StatementResult =
+  | { readonly type: 'ok'; readonly predicate: Predicate }
+  | PredicateProblem;
 
 type Reader = (cursor: PredicateCursor) => StatementResult;
 
 const ok = (predicate: Predicate): StatementResult => ({ type: 'ok', predicate });
-const isQuantity = (text: string): text is NumberQuantity => NUMBER_QUANTITIES.some((q) => q === text);
+const isQuantity = (text: string): text is NumberQuantity =>
+  NUMBER_QUANTITIES.some((q) => q === text);
 
 const READERS: Readonly<Record<string, Reader>> = {
   leader: readLeader,
-  leaders: (c) => numberOrChanges(c, 'leaders', { type: 'leaders' }, ({ comparison, value }) => ({ type: 'leaders', comparison, value })),
+  leaders: (c) =>
+    numberOrChanges(c, 'leaders', { type: 'leaders' }, ({ comparison, value }) => ({
+      type: 'leaders',
+      comparison,
+      value,
+    })),
   alive: (c) => readLiveness(c, 'alive'),
   dead: (c) => readLiveness(c, 'dead'),
   frozen: (c) => readLiveness(c, 'frozen'),
@@ -57,7 +65,10 @@ export function readStatement(cursor: PredicateCursor): StatementResult {
     const reader = Object.hasOwn(READERS, head.text) ? READERS[head.text] : undefined;
     if (reader !== undefined) return reader(cursor);
   }
-  return cursor.problem(`unknown condition ${head.shown}: there are ${STATEMENTS.join(', ')}`, head);
+  return cursor.problem(
+    `unknown condition ${head.shown}: there are ${STATEMENTS.join(', ')}`,
+    head,
+  );
 }
 
 /** Ends a statement with its scope. */
@@ -68,7 +79,9 @@ function scoped(cursor: PredicateCursor, make: (scope: Scope) => Predicate): Sta
 
 /** `changes [on M]`, if it comes next. */
 function changes(cursor: PredicateCursor, of: Changing): StatementResult | undefined {
-  return cursor.accept('changes') ? scoped(cursor, (scope) => ({ type: 'changes', of, scope })) : undefined;
+  return cursor.accept('changes')
+    ? scoped(cursor, (scope) => ({ type: 'changes', of, scope }))
+    : undefined;
 }
 
 interface Compared {
@@ -76,7 +89,12 @@ interface Compared {
   readonly value: number;
 }
 
-function numberOrChanges(cursor: PredicateCursor, what: string, of: Changing, make: (compared: Compared) => Predicate): StatementResult {
+function numberOrChanges(
+  cursor: PredicateCursor,
+  what: string,
+  of: Changing,
+  make: (compared: Compared) => Predicate,
+): StatementResult {
   const changing = changes(cursor, of);
   if (changing !== undefined) return changing;
   const compared = cursor.compared(what);
@@ -122,7 +140,9 @@ function readVote(cursor: PredicateCursor): StatementResult {
   const equal = cursor.equality();
   if (equal === undefined) return cursor.problem('vote needs = or != and a member, or none');
   const node: Read<string> = cursor.accept('none') ? { type: 'ok', value: 'none' } : cursor.node();
-  return node.type === 'error' ? node : scoped(cursor, (scope) => ({ type: 'vote', node: node.value, equal, scope }));
+  return node.type === 'error'
+    ? node
+    : scoped(cursor, (scope) => ({ type: 'vote', node: node.value, equal, scope }));
 }
 
 function readKey(cursor: PredicateCursor): StatementResult {
@@ -150,7 +170,12 @@ function readEntry(cursor: PredicateCursor): StatementResult {
   if (index.type === 'error') return index;
   const compared = cursor.compared('entry');
   if (compared.type === 'error') return compared;
-  return scoped(cursor, (scope) => ({ type: 'entry', index: index.value, ...compared.value, scope }));
+  return scoped(cursor, (scope) => ({
+    type: 'entry',
+    index: index.value,
+    ...compared.value,
+    scope,
+  }));
 }
 
 /** `messages TYPE [from A] [to B] [> N]`; without a comparison: there is one. */
@@ -162,7 +187,8 @@ function readMessages(cursor: PredicateCursor): StatementResult {
   const to = end(cursor, 'to');
   if (to.type === 'error') return to;
   const ends = { from: from.value, to: to.value };
-  if (!cursor.atComparison) return ok({ type: 'messages', kind: kind.value, ...ends, comparison: '>', value: 0 });
+  if (!cursor.atComparison)
+    return ok({ type: 'messages', kind: kind.value, ...ends, comparison: '>', value: 0 });
   const compared = cursor.compared('messages');
   if (compared.type === 'error') return compared;
   return ok({ type: 'messages', kind: kind.value, ...ends, ...compared.value });
@@ -185,20 +211,25 @@ function readAlarm(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'alarm' });
   if (changing !== undefined) return changing;
   const alarm = cursor.oneOf(['NOSPACE', 'CORRUPT', 'any'], 'alarm is NOSPACE, CORRUPT or any');
-  return alarm.type === 'error' ? alarm : scoped(cursor, (scope) => ({ type: 'alarm', alarm: alarm.value, scope }));
+  return alarm.type === 'error'
+    ? alarm
+    : scoped(cursor, (scope) => ({ type: 'alarm', alarm: alarm.value, scope }));
 }
 
 function readLeaseId(cursor: PredicateCursor): Read<string> {
   const token = cursor.peek();
   const id = cursor.text('lease needs an id in hex');
   if (id.type === 'error') return id;
-  if (!/^[0-9a-fA-F]{1,16}$/.test(id.value)) return cursor.problem('lease needs an id in hex', token);
+  if (!/^[0-9a-fA-F]{1,16}$/.test(id.value))
+    return cursor.problem('lease needs an id in hex', token);
   return { type: 'ok', value: id.value.toLowerCase().replace(/^0+(?=.)/, '') };
 }
 
 function readLease(cursor: PredicateCursor): StatementResult {
   const id = readLeaseId(cursor);
-  return id.type === 'error' ? id : scoped(cursor, (scope) => ({ type: 'lease', id: id.value, scope }));
+  return id.type === 'error'
+    ? id
+    : scoped(cursor, (scope) => ({ type: 'lease', id: id.value, scope }));
 }
 
 function readLeaseOf(cursor: PredicateCursor): StatementResult {
@@ -207,9 +238,20 @@ function readLeaseOf(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'lease-of', key: key.value });
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
-  if (equal === undefined) return cursor.problem('lease-of needs = or != and an id or none, or changes');
-  const id: Read<string> = cursor.accept('none') ? { type: 'ok', value: 'none' } : readLeaseId(cursor);
-  return id.type === 'error' ? id : scoped(cursor, (scope) => ({ type: 'lease-of', key: key.value, lease: id.value, equal, scope }));
+  if (equal === undefined)
+    return cursor.problem('lease-of needs = or != and an id or none, or changes');
+  const id: Read<string> = cursor.accept('none')
+    ? { type: 'ok', value: 'none' }
+    : readLeaseId(cursor);
+  return id.type === 'error'
+    ? id
+    : scoped(cursor, (scope) => ({
+        type: 'lease-of',
+        key: key.value,
+        lease: id.value,
+        equal,
+        scope,
+      }));
 }
 
 function readOwner(cursor: PredicateCursor): StatementResult {
@@ -218,9 +260,18 @@ function readOwner(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'owner', key: prefix.value });
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
-  if (equal === undefined) return cursor.problem('owner needs = or != and a key or none, or changes');
+  if (equal === undefined)
+    return cursor.problem('owner needs = or != and a key or none, or changes');
   const key = cursor.text('owner is a key, or none');
-  return key.type === 'error' ? key : scoped(cursor, (scope) => ({ type: 'owner', prefix: prefix.value, key: key.value, equal, scope }));
+  return key.type === 'error'
+    ? key
+    : scoped(cursor, (scope) => ({
+        type: 'owner',
+        prefix: prefix.value,
+        key: key.value,
+        equal,
+        scope,
+      }));
 }
 
 function readMetric(cursor: PredicateCursor): StatementResult {
@@ -229,21 +280,30 @@ function readMetric(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'metric', key: name.value });
   if (changing !== undefined) return changing;
   const compared = cursor.comparedDecimal('metric');
-  return compared.type === 'error' ? compared : scoped(cursor, (scope) => ({ type: 'metric', name: name.value, ...compared.value, scope }));
+  return compared.type === 'error'
+    ? compared
+    : scoped(cursor, (scope) => ({ type: 'metric', name: name.value, ...compared.value, scope }));
 }
 
 function readOutcome(cursor: PredicateCursor): StatementResult {
-  const process = cursor.text('outcome needs the name of a background command, or any: outcome w1 = ok');
+  const process = cursor.text(
+    'outcome needs the name of a background command, or any: outcome w1 = ok',
+  );
   if (process.type === 'error') return process;
   const message = `outcome needs = or != and one of ${OUTCOMES.join(', ')}`;
   const equal = cursor.equality();
   if (equal === undefined) return cursor.problem(message);
   const outcome = cursor.oneOf(OUTCOMES, message);
-  return outcome.type === 'error' ? outcome : ok({ type: 'outcome', process: process.value, outcome: outcome.value, equal });
+  return outcome.type === 'error'
+    ? outcome
+    : ok({ type: 'outcome', process: process.value, outcome: outcome.value, equal });
 }
 
 function readOutcomes(cursor: PredicateCursor): StatementResult {
-  const outcome = cursor.oneOf(OUTCOMES, `outcomes needs one of ${OUTCOMES.join(', ')}: outcomes unknown > 0`);
+  const outcome = cursor.oneOf(
+    OUTCOMES,
+    `outcomes needs one of ${OUTCOMES.join(', ')}: outcomes unknown > 0`,
+  );
   if (outcome.type === 'error') return outcome;
   const of = { type: 'outcomes', outcome: outcome.value } as const;
   return numberOrChanges(cursor, 'outcomes', of, (compared) => ({ ...of, ...compared }));
@@ -253,7 +313,8 @@ const JOINTS = new Set(['and', 'or', ')']);
 
 function readViolated(cursor: PredicateCursor): StatementResult {
   const next = cursor.peek();
-  if (next === undefined || (next.type !== 'text' && JOINTS.has(next.text))) return ok({ type: 'violated', property: undefined });
+  if (next === undefined || (next.type !== 'text' && JOINTS.has(next.text)))
+    return ok({ type: 'violated', property: undefined });
   const property = cursor.text('violated is followed by the name of a property, or by nothing');
   return property.type === 'error' ? property : ok({ type: 'violated', property: property.value });
 }
@@ -270,8 +331,14 @@ function readEvent(cursor: PredicateCursor): StatementResult {
 
 function readLog(cursor: PredicateCursor): StatementResult {
   const token = cursor.peek();
-  const line = cursor.text('log needs the id of a log line, or a part of its message: log "slow fdatasync"');
+  const line = cursor.text(
+    'log needs the id of a log line, or a part of its message: log "slow fdatasync"',
+  );
   if (line.type === 'error') return line;
   const isId = token?.type === 'word' && /^\d{1,9}$/.test(line.value);
-  return scoped(cursor, (scope) => ({ type: 'log', line: isId ? Number(line.value) : line.value, scope }));
+  return scoped(cursor, (scope) => ({
+    type: 'log',
+    line: isId ? Number(line.value) : line.value,
+    scope,
+  }));
 }

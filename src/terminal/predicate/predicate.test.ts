@@ -9,9 +9,16 @@ import {
 } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 
-const NAMES = { members: ['etcd-1', 'etcd-2', 'etcd-3'], events: ['watch-cancelled', 'became-leader'] };
+const NAMES = {
+  members: ['etcd-1', 'etcd-2', 'etcd-3'],
+  events: ['watch-cancelled', 'became-leader'],
+};
 const VOTERS = [nodeId(1n), nodeId(2n), nodeId(3n)];
-const member = (n: number, status: Partial<PredicateStatus> = {}, more: Partial<PredicateMember> = {}): PredicateMember => ({
+const member = (
+  n: number,
+  status: Partial<PredicateStatus> = {},
+  more: Partial<PredicateMember> = {},
+): PredicateMember => ({
   name: `etcd-${n}`,
   alive: true,
   frozen: false,
@@ -40,7 +47,8 @@ const sim = (members: readonly PredicateMember[]): PredicateSim => ({
   keyValue: (m, key) => (key === 'foo' && m !== 2 ? 'bar' : undefined),
   entryTerm: (_, index) => (index <= 12 ? 2 : 0),
   faultsInForce: (node) => (node === 'etcd-1' ? 1 : 2),
-  messagesInFlight: (kind, from, to) => (kind !== 'MsgApp' ? 0 : from?.includes(1) === true || to?.includes(0) === true ? 0 : 2),
+  messagesInFlight: (kind, from, to) =>
+    kind !== 'MsgApp' ? 0 : from?.includes(1) === true || to?.includes(0) === true ? 0 : 2,
   alarms: (m) => (m === 0 ? ['NOSPACE'] : []),
   leases: () => ['1f'],
   measure: () => 7,
@@ -161,13 +169,24 @@ describe('predicates', () => {
   test('leader needs a live member and a majority that follows it in its term', () => {
     const lead = member(1, { role: 'leader' });
     expect(holds('leader', sim([lead, member(2), member(3, {}, { alive: false })]))).toBe(true);
-    expect(holds('leader', sim([lead, member(2, { term: 3 }), member(3, { lead: nodeId(0n) })]))).toBe(false);
+    expect(
+      holds('leader', sim([lead, member(2, { term: 3 }), member(3, { lead: nodeId(0n) })])),
+    ).toBe(false);
     expect(holds('leader', sim([{ ...lead, alive: false }, member(2), member(3)]))).toBe(false);
     expect(holds('leader', sim([{ ...lead, frozen: true }, member(2), member(3)]))).toBe(false);
-    expect(holds('leader', sim([lead, member(2, {}, { alive: false }), member(3, {}, { alive: false })]))).toBe(false);
+    expect(
+      holds(
+        'leader',
+        sim([lead, member(2, {}, { alive: false }), member(3, {}, { alive: false })]),
+      ),
+    ).toBe(false);
   });
   test('only live members count, and none is not all', () => {
-    const one = sim([member(1, { role: 'leader' }), member(2, { commit: 0 }, { alive: false }), member(3)]);
+    const one = sim([
+      member(1, { role: 'leader' }),
+      member(2, { commit: 0 }, { alive: false }),
+      member(3),
+    ]);
     expect(holds('commit >= 11 on all', one)).toBe(true);
     expect(holds('commit >= 0 on etcd-2', one)).toBe(false);
     expect(holds('commit >= 0 on all', sim([member(1, {}, { alive: false })]))).toBe(false);
@@ -175,15 +194,11 @@ describe('predicates', () => {
   });
   test('references', () => {
     const members = HEALTHY.members();
-    expect(['etcd-2', '3', 'leader', 'followers', 'all', 'etcd-9', '0'].map((n) => resolveNodes(members, n))).toEqual([
-      [1],
-      [2],
-      [0],
-      [1, 2],
-      [0, 1, 2],
-      [],
-      [],
-    ]);
+    expect(
+      ['etcd-2', '3', 'leader', 'followers', 'all', 'etcd-9', '0'].map((n) =>
+        resolveNodes(members, n),
+      ),
+    ).toEqual([[1], [2], [0], [1, 2], [0, 1, 2], [], []]);
   });
   test.each([
     ['', 1, /missing/],
@@ -221,7 +236,10 @@ describe('predicates', () => {
     [`${'('.repeat(70)}leader`, 66, /deeper/],
   ])('refuses %s', (text, column, message) => {
     const r = parsePredicate(text, NAMES);
-    expect(r.type === 'error' ? [r.column, r.message] : r).toEqual([column, expect.stringMatching(message)]);
+    expect(r.type === 'error' ? [r.column, r.message] : r).toEqual([
+      column,
+      expect.stringMatching(message),
+    ]);
   });
 });
 
@@ -234,6 +252,11 @@ test('a majority is one of the voters: who was removed, or never votes, does not
     member(4, { learner: true, voters: two, applied: 20 }),
   ]);
   expect(holds('applied >= 20 on majority', shrunk)).toBe(true);
-  const behind = sim([member(1, { role: 'leader', applied: 20 }), member(2), member(3), member(4, { learner: true, applied: 20 })]);
+  const behind = sim([
+    member(1, { role: 'leader', applied: 20 }),
+    member(2),
+    member(3),
+    member(4, { learner: true, applied: 20 }),
+  ]);
   expect(holds('applied >= 20 on majority', behind)).toBe(false);
 });

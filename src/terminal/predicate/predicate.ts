@@ -49,7 +49,9 @@ export const OUTCOMES = ['running', 'ok', 'failed', 'unknown'] as const;
 export type JobStatus = (typeof OUTCOMES)[number];
 
 /** Which live members a statement is about; a name or number of a member otherwise. */
-export type Scope = { readonly type: 'any' | 'all' | 'majority' } | { readonly type: 'node'; readonly node: string };
+export type Scope =
+  | { readonly type: 'any' | 'all' | 'majority' }
+  | { readonly type: 'node'; readonly node: string };
 
 /** A checked condition, plain data. */
 export type Predicate =
@@ -66,13 +68,30 @@ export type Predicate =
       readonly value: number;
       readonly scope: Scope;
     }
-  | { readonly type: 'role'; readonly role: RoleName; readonly equal: boolean; readonly scope: Scope }
+  | {
+      readonly type: 'role';
+      readonly role: RoleName;
+      readonly equal: boolean;
+      readonly scope: Scope;
+    }
   /** For whom it voted in its term; `none`: for nobody yet. */
   | { readonly type: 'vote'; readonly node: string; readonly equal: boolean; readonly scope: Scope }
   /** `value` undefined asks whether the key is there. */
-  | { readonly type: 'key'; readonly key: string; readonly value: string | undefined; readonly equal: boolean; readonly scope: Scope }
+  | {
+      readonly type: 'key';
+      readonly key: string;
+      readonly value: string | undefined;
+      readonly equal: boolean;
+      readonly scope: Scope;
+    }
   /** Compares the term of the log entry at an index; an absent entry has term 0. */
-  | { readonly type: 'entry'; readonly index: number; readonly comparison: Comparison; readonly value: number; readonly scope: Scope }
+  | {
+      readonly type: 'entry';
+      readonly index: number;
+      readonly comparison: Comparison;
+      readonly value: number;
+      readonly scope: Scope;
+    }
   /** On their way between members; `from`, `to` undefined: any. */
   | {
       readonly type: 'messages';
@@ -83,24 +102,57 @@ export type Predicate =
       readonly value: number;
     }
   /** Faults in force: of a member (also one that does not run) or client, or of all and the network. */
-  | { readonly type: 'faults'; readonly comparison: Comparison; readonly value: number; readonly node: string | undefined }
+  | {
+      readonly type: 'faults';
+      readonly comparison: Comparison;
+      readonly value: number;
+      readonly node: string | undefined;
+    }
   | { readonly type: 'alarm'; readonly alarm: 'NOSPACE' | 'CORRUPT' | 'any'; readonly scope: Scope }
   /** `id` in lower-case hex. */
   | { readonly type: 'lease'; readonly id: string; readonly scope: Scope }
   /** `process` is a name, or `any`. */
-  | { readonly type: 'outcome'; readonly process: string; readonly outcome: JobStatus; readonly equal: boolean }
+  | {
+      readonly type: 'outcome';
+      readonly process: string;
+      readonly outcome: JobStatus;
+      readonly equal: boolean;
+    }
   /** How many ended so (or run). */
-  | { readonly type: 'outcomes'; readonly outcome: JobStatus; readonly comparison: Comparison; readonly value: number }
+  | {
+      readonly type: 'outcomes';
+      readonly outcome: JobStatus;
+      readonly comparison: Comparison;
+      readonly value: number;
+    }
   /** Live members in the role of a leader, whether anybody follows them or not. */
   | { readonly type: 'leaders'; readonly comparison: Comparison; readonly value: number }
   /** The lease of a key, lower-case hex; `none`: it has none, or there is no such key. */
-  | { readonly type: 'lease-of'; readonly key: string; readonly lease: string; readonly equal: boolean; readonly scope: Scope }
+  | {
+      readonly type: 'lease-of';
+      readonly key: string;
+      readonly lease: string;
+      readonly equal: boolean;
+      readonly scope: Scope;
+    }
   /**
    * The key under a prefix that was made first: who holds etcd's lock or leads its election. `none`: there is no key.
    */
-  | { readonly type: 'owner'; readonly prefix: string; readonly key: string; readonly equal: boolean; readonly scope: Scope }
+  | {
+      readonly type: 'owner';
+      readonly prefix: string;
+      readonly key: string;
+      readonly equal: boolean;
+      readonly scope: Scope;
+    }
   /** A sample of `/metrics`, with its labels as they stand there; one that is not there is 0. */
-  | { readonly type: 'metric'; readonly name: string; readonly comparison: Comparison; readonly value: number; readonly scope: Scope }
+  | {
+      readonly type: 'metric';
+      readonly name: string;
+      readonly comparison: Comparison;
+      readonly value: number;
+      readonly scope: Scope;
+    }
   /** A check found what may not be; `property` undefined: any. */
   | { readonly type: 'violated'; readonly property: string | undefined }
   /** In this instant a member stopped leading while it runs. */

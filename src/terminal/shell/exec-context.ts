@@ -15,17 +15,25 @@ export interface ExecContext<W> {
   /** Begins the script of a `<(…)` or, where it reads, of a `>(…)`; the name of the file in which the other end is. */
   readonly stream: (script: ParsedScript, frame: ExecContext<W>, reads: boolean) => string;
   /** Runs words as a command: for `xargs`, `env`, `sudo`, `time`, `watch`. */
-  readonly command: (argv: readonly string[], frame: ExecContext<W>, env?: Readonly<Record<string, string>>) => Task<number, W>;
+  readonly command: (
+    argv: readonly string[],
+    frame: ExecContext<W>,
+    env?: Readonly<Record<string, string>>,
+  ) => Task<number, W>;
   /** Runs a text as a script in this shell. */
   readonly script: (text: string, frame: ExecContext<W>, name: string) => Task<number, W>;
 }
 
 export function* print<W>(frame: ExecContext<W>, data: Bytes | string): Task<void, W> {
-  yield* writeTo(frame.streams.stdout, data, (path, bytes, append) => writeFile(frame, path, bytes, append));
+  yield* writeTo(frame.streams.stdout, data, (path, bytes, append) =>
+    writeFile(frame, path, bytes, append),
+  );
 }
 
 export function* printError<W>(frame: ExecContext<W>, text: string): Task<void, W> {
-  yield* writeTo(frame.streams.stderr, text, (path, bytes, append) => writeFile(frame, path, bytes, append));
+  yield* writeTo(frame.streams.stderr, text, (path, bytes, append) =>
+    writeFile(frame, path, bytes, append),
+  );
 }
 
 const writeFile = <W>(frame: ExecContext<W>, path: string, data: Bytes, append: boolean) =>

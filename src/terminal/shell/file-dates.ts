@@ -5,7 +5,10 @@ import type { Task } from '#terminal/shell/task.ts';
 
 export class FileDates {
   /** By path, in virtual µs. `writtenAt` tells whether a program has written the file since. */
-  readonly #given = new Map<string, { readonly at: number; readonly writtenAt: number | undefined }>();
+  readonly #given = new Map<
+    string,
+    { readonly at: number; readonly writtenAt: number | undefined }
+  >();
 
   set(path: string, at: number, writtenAt: number | undefined): void {
     this.#given.set(path, { at, writtenAt });
@@ -17,8 +20,12 @@ export class FileDates {
     const { path } = request;
     if (answer.type === 'names') {
       const dated = (entry: FolderEntry): FolderEntry => {
-        const given = this.#given.get(answer.folder ? `${path.replace(/\/$/, '')}/${entry.name}` : path);
-        return given !== undefined && given.writtenAt === entry.changedAt ? { ...entry, changedAt: given.at } : entry;
+        const given = this.#given.get(
+          answer.folder ? `${path.replace(/\/$/, '')}/${entry.name}` : path,
+        );
+        return given !== undefined && given.writtenAt === entry.changedAt
+          ? { ...entry, changedAt: given.at }
+          : entry;
       };
       return { ...answer, entries: answer.entries.map(dated) };
     }

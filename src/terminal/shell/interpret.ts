@@ -4,14 +4,28 @@
  */
 
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
-import type { Command, CommandNode, CompoundCommand, CompoundList, ParsedScript, PipelineNode, Statement } from 'unbash';
+import type {
+  Command,
+  CommandNode,
+  CompoundCommand,
+  CompoundList,
+  ParsedScript,
+  PipelineNode,
+  Statement,
+} from 'unbash';
 import { takeSignals } from '#terminal/shell/commands/traps.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import type { ShellHost } from '#terminal/shell/host.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { jobLine, JOBS_MAX } from '#terminal/shell/jobs.ts';
-import { arithmetic, expandOne, expandPattern, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
+import {
+  arithmetic,
+  expandOne,
+  expandPattern,
+  expandWords,
+  specialValue,
+} from '#terminal/shell/words/expand.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
@@ -21,7 +35,14 @@ import { afterProblem, guarded, subshellWithTrap } from '#terminal/shell/problem
 import { pipeStage, runPiped } from '#terminal/shell/pipeline.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
 import { runSimple } from '#terminal/shell/simple.ts';
-import { DEPTH_MAX, fork, restoreLocals, setVariable, variable, type ShellFunction } from '#terminal/shell/state.ts';
+import {
+  DEPTH_MAX,
+  fork,
+  restoreLocals,
+  setVariable,
+  variable,
+  type ShellFunction,
+} from '#terminal/shell/state.ts';
 import { readAll, type Streams } from '#terminal/shell/streams.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import { linesBefore, parseShell } from '#terminal/shell/parse.ts';
@@ -34,8 +55,21 @@ const SYNTAX = 2;
 const CAPTURE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Runs a whole text in a shell; gives its exit code. What leaves the shell (`exit`) ends only the text. */
-export function* runText<W>(text: string, state: ExecContext<W>['state'], streams: Streams, name: string): Task<number, W> {
-  const frame: ExecContext<W> = { state, streams, source: text, substitute, stream, command: runWords, script: runScriptText };
+export function* runText<W>(
+  text: string,
+  state: ExecContext<W>['state'],
+  streams: Streams,
+  name: string,
+): Task<number, W> {
+  const frame: ExecContext<W> = {
+    state,
+    streams,
+    source: text,
+    substitute,
+    stream,
+    command: runWords,
+    script: runScriptText,
+  };
   try {
     return yield* runScriptText(text, frame, name);
   } catch (error) {
@@ -48,7 +82,8 @@ export function* runText<W>(text: string, state: ExecContext<W>['state'], stream
 
 function* runScriptText<W>(text: string, frame: ExecContext<W>, name: string): Task<number, W> {
   const { play } = frame.state.shared.host;
-  const words = play === undefined ? undefined : playWords(text, (word) => specialValue(frame, word));
+  const words =
+    play === undefined ? undefined : playWords(text, (word) => specialValue(frame, word));
   if (play !== undefined && words !== undefined) return yield* playDirectly(words, play, frame);
   const parsed = parseShell(text);
   if (parsed.type !== 'ok') {
@@ -57,7 +92,10 @@ function* runScriptText<W>(text: string, frame: ExecContext<W>, name: string): T
     frame.state.status = SYNTAX;
     return SYNTAX;
   }
-  return yield* runStatements(parsed.script.commands, { ...frame, source: parsed.script.source ?? text });
+  return yield* runStatements(parsed.script.commands, {
+    ...frame,
+    source: parsed.script.source ?? text,
+  });
 }
 
 function* playDirectly<W>(
@@ -75,7 +113,8 @@ function* playDirectly<W>(
 /** One level deeper, so that what calls itself ends. */
 function* deeper<T, W>(frame: ExecContext<W>, run: () => Task<T, W>): Task<T, W> {
   const { state } = frame;
-  if (state.depth >= DEPTH_MAX) throw new CommandError(`more than ${DEPTH_MAX} calls within each other`);
+  if (state.depth >= DEPTH_MAX)
+    throw new CommandError(`more than ${DEPTH_MAX} calls within each other`);
   state.depth++;
   try {
     return yield* run();
@@ -90,8 +129,13 @@ function inputOnly({ commands }: ParsedScript): Command['redirects'] | undefined
   if (only?.command.type !== 'Command' || more.length > 0) return undefined;
   const { name, prefix, redirects } = only.command;
   const isInput =
-    name === undefined && prefix.every(({ type }) => type === 'Redirect') && redirects.length === 1 && redirects[0]?.type === 'Redirect';
-  return isInput && redirects[0]?.type === 'Redirect' && redirects[0].operator === '<' ? redirects : undefined;
+    name === undefined &&
+    prefix.every(({ type }) => type === 'Redirect') &&
+    redirects.length === 1 &&
+    redirects[0]?.type === 'Redirect';
+  return isInput && redirects[0]?.type === 'Redirect' && redirects[0].operator === '<'
+    ? redirects
+    : undefined;
 }
 
 function* printInput<W>(redirects: Command['redirects'], frame: ExecContext<W>): Task<number, W> {
@@ -114,7 +158,9 @@ function* substitute<W>(script: ParsedScript, frame: ExecContext<W>): Task<strin
   const inner: ExecContext<W> = { ...frame, state, streams, source: script.source ?? frame.source };
   const redirects = inputOnly(script);
   const run = (f: ExecContext<W>): Task<number, W> =>
-    redirects === undefined ? runStatements(script.commands, f) : guarded(f, (g) => printInput(redirects, g));
+    redirects === undefined
+      ? runStatements(script.commands, f)
+      : guarded(f, (g) => printInput(redirects, g));
   const [error] = script.errors ?? [];
   if (error !== undefined) throw new CommandError(`syntax error in $(…): ${error.message}`, SYNTAX);
   frame.state.status = yield* deeper(inner, () => subshellWithTrap(inner, run));
@@ -127,49 +173,80 @@ const DESCRIPTOR_MAX = 63;
 
 function stream<W>(script: ParsedScript, frame: ExecContext<W>, reads: boolean): string {
   const { shared, open, group } = frame.state;
-  if (open.size >= DESCRIPTOR_MAX || shared.scheduler.isFull) throw new CommandError('too many files are open');
+  if (open.size >= DESCRIPTOR_MAX || shared.scheduler.isFull)
+    throw new CommandError('too many files are open');
   const pipe = new Pipe();
-  const writing: Streams = { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: { type: 'pipe', pipe } };
+  const writing: Streams = {
+    ...frame.streams,
+    stdin: Pipe.of(EMPTY_BYTES),
+    typed: false,
+    stdout: { type: 'pipe', pipe },
+  };
   const streams = reads ? { ...frame.streams, stdin: pipe, typed: false } : writing;
-  const inner: ExecContext<W> = { ...frame, state: fork(frame.state), streams, source: script.source ?? frame.source };
+  const inner: ExecContext<W> = {
+    ...frame,
+    state: fork(frame.state),
+    streams,
+    source: script.source ?? frame.source,
+  };
   let number = DESCRIPTOR_MAX;
   while (open.has(`/dev/fd/${number}`)) number--;
   open.set(`/dev/fd/${number}`, pipe);
   const task = guarded(inner, (f) => runStatements(script.commands, f));
-  const handle = shared.scheduler.spawn(reads ? pipeStage(task, pipe, undefined) : pipeStage(task, undefined, pipe), group);
+  const handle = shared.scheduler.spawn(
+    reads ? pipeStage(task, pipe, undefined) : pipeStage(task, undefined, pipe),
+    group,
+  );
   if (reads) shared.fed.set(pipe, handle);
   return `/dev/fd/${number}`;
 }
 
-function* runStatements<W>(statements: readonly Statement[], given: ExecContext<W>): Task<number, W> {
+function* runStatements<W>(
+  statements: readonly Statement[],
+  given: ExecContext<W>,
+): Task<number, W> {
   let code = 0;
   for (const statement of statements) {
     const frame = withLasting(given);
-    code = statement.background === true ? yield* inBackground(statement, frame) : yield* runNode(statement.command, frame);
+    code =
+      statement.background === true
+        ? yield* inBackground(statement, frame)
+        : yield* runNode(statement.command, frame);
     frame.state.status = code;
   }
   return code;
 }
 
 /** Those within which what fails has been seen already. */
-const LISTS: ReadonlySet<string> = new Set(['If', 'For', 'ArithmeticFor', 'While', 'Case', 'BraceGroup']);
+const LISTS: ReadonlySet<string> = new Set([
+  'If',
+  'For',
+  'ArithmeticFor',
+  'While',
+  'Case',
+  'BraceGroup',
+]);
 
-const innerType = (node: PipelineNode): string => (node.type === 'Redirected' ? node.command.type : node.type);
+const innerType = (node: PipelineNode): string =>
+  node.type === 'Redirected' ? node.command.type : node.type;
 
 /** What failed, and was no condition, runs the trap for it and ends a script with `set -e`. */
 function* watched<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W> {
   const { state } = frame;
   const at = { source: frame.source, pos: node.pos, end: node.end };
   if (state.conditions === 0) state.at = at;
-  const isNegated = node.type === 'Pipeline' && node.prefixes.some(({ type }) => type === 'Negation');
+  const isNegated =
+    node.type === 'Pipeline' && node.prefixes.some(({ type }) => type === 'Negation');
   if (isNegated) return yield* asCondition(frame, () => runPipeline(node, frame));
   const code = yield* runPipeline(node, frame);
   if (code === 0 || state.conditions > 0) return code;
   state.at = at; // a function has moved it
-  const onError = state.locals.length === 0 || state.options.has('E') ? state.traps.get('ERR') : undefined;
+  const onError =
+    state.locals.length === 0 || state.options.has('E') ? state.traps.get('ERR') : undefined;
   state.status = code;
   const isList = LISTS.has(innerType(node));
-  if (onError !== undefined && !isList) yield* asCondition(frame, () => runScriptText(onError, frame, 'trap'));
+  if (onError !== undefined && !isList)
+    yield* asCondition(frame, () => runScriptText(onError, frame, 'trap'));
   if (state.options.has('e') && !isList) throw new ExitShell(code);
   return code;
 }
@@ -184,14 +261,16 @@ function* asCondition<W>({ state }: ExecContext<W>, run: () => Task<number, W>):
   }
 }
 
-const runList = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> => runStatements(list.commands, frame);
+const runList = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> =>
+  runStatements(list.commands, frame);
 
 /** A program in the background is a process of its own: it may end as it likes when it gets a signal. */
 function* asProcess<W>({ command }: Statement, frame: ExecContext<W>): Task<number, W> {
   try {
     return yield* runNode(command, frame);
   } catch (error) {
-    const isProgram = command.type === 'Command' && !frame.state.functions.has(command.name?.text ?? '');
+    const isProgram =
+      command.type === 'Command' && !frame.state.functions.has(command.name?.text ?? '');
     if (isProgram && error instanceof Interrupted && error.own !== undefined) return error.own;
     throw error;
   }
@@ -199,12 +278,21 @@ function* asProcess<W>({ command }: Statement, frame: ExecContext<W>): Task<numb
 
 function* inBackground<W>(statement: Statement, frame: ExecContext<W>): Task<number, W> {
   const { shared } = frame.state;
-  if (shared.jobs.isFull || shared.scheduler.isFull) throw new CommandError(`at most ${JOBS_MAX} jobs run at a time`);
+  if (shared.jobs.isFull || shared.scheduler.isFull)
+    throw new CommandError(`at most ${JOBS_MAX} jobs run at a time`);
   const group = shared.scheduler.newGroup('job');
-  const text = frame.source.slice(statement.pos, statement.end).trimEnd().replace(/&$/, '').trimEnd();
+  const text = frame.source
+    .slice(statement.pos, statement.end)
+    .trimEnd()
+    .replace(/&$/, '')
+    .trimEnd();
   const state = fork(frame.state, group);
   if (statement.command.type === 'Command') state.traps.clear(); // a program is no subshell, which would inherit ERR
-  const inner: ExecContext<W> = { ...frame, state, streams: { ...frame.streams, stdin: Pipe.of(new Uint8Array(0)), typed: false } };
+  const inner: ExecContext<W> = {
+    ...frame,
+    state,
+    streams: { ...frame.streams, stdin: Pipe.of(new Uint8Array(0)), typed: false },
+  };
   const job = shared.jobs.add(
     text,
     frame.state,
@@ -225,7 +313,9 @@ function* runNode<W>(node: Statement['command'], frame: ExecContext<W>): Task<nu
   for (const [i, part] of node.commands.entries()) {
     const operator = i === 0 ? undefined : node.operators[i - 1];
     if ((operator === '&&' && code !== 0) || (operator === '||' && code === 0)) continue;
-    code = yield* i < node.commands.length - 1 ? asCondition(frame, () => runPipeline(part, frame)) : watched(part, frame);
+    code = yield* i < node.commands.length - 1
+      ? asCondition(frame, () => runPipeline(part, frame))
+      : watched(part, frame);
     frame.state.status = code;
   }
   return code;
@@ -241,15 +331,25 @@ function* runPipeline<W>(node: PipelineNode, frame: ExecContext<W>): Task<number
       ? 0
       : rest.length === 0
         ? yield* runAlone(first, frame)
-        : yield* runPiped(node.commands, node.operators, frame, (command, stage) => runStage(command, stage, frame));
+        : yield* runPiped(node.commands, node.operators, frame, (command, stage) =>
+            runStage(command, stage, frame),
+          );
   yield* takeSignals(frame);
   if (node.prefixes.some((p) => p.type === 'Time'))
     yield* printError(frame, timeReport(host.now() - begun, variable(frame.state, 'TIMEFORMAT')));
-  return node.prefixes.filter((p) => p.type === 'Negation').length % 2 === 1 ? (code === 0 ? 1 : 0) : code;
+  return node.prefixes.filter((p) => p.type === 'Negation').length % 2 === 1
+    ? code === 0
+      ? 1
+      : 0
+    : code;
 }
 
 /** With `lastpipe` the last stage is the shell itself, whose traps wait for its own end. */
-function runStage<W>(command: CommandNode, stage: ExecContext<W>, { state }: ExecContext<W>): Task<number, W> {
+function runStage<W>(
+  command: CommandNode,
+  stage: ExecContext<W>,
+  { state }: ExecContext<W>,
+): Task<number, W> {
   const run = (): Task<number, W> => runCommand(command, stage);
   return guarded(stage, stage.state === state ? run : () => subshellWithTrap(stage, run));
 }
@@ -258,7 +358,8 @@ function runStage<W>(command: CommandNode, stage: ExecContext<W>, { state }: Exe
 function withLasting<W>(frame: ExecContext<W>): ExecContext<W> {
   const { lasting } = frame.state;
   let { streams } = frame;
-  for (let next = lasting.get(streams); next !== undefined; next = lasting.get(streams)) streams = next;
+  for (let next = lasting.get(streams); next !== undefined; next = lasting.get(streams))
+    streams = next;
   return streams === frame.streams ? frame : { ...frame, streams };
 }
 
@@ -271,20 +372,27 @@ function* runAlone<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W>
 }
 
 function timeReport(micros: number, form = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS'): string {
-  return `${form}\n`.replace(/%(\d?)(l?)([RUS])/g, (_, digits: string, long: string, kind: string) => {
-    const seconds = kind === 'R' ? micros / 1e6 : 0;
-    const places = Number(digits || 3);
-    return long === '' ? seconds.toFixed(places) : `${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(places)}s`;
-  });
+  return `${form}\n`.replace(
+    /%(\d?)(l?)([RUS])/g,
+    (_, digits: string, long: string, kind: string) => {
+      const seconds = kind === 'R' ? micros / 1e6 : 0;
+      const places = Number(digits || 3);
+      return long === ''
+        ? seconds.toFixed(places)
+        : `${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(places)}s`;
+    },
+  );
 }
 
 function* runCommand<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W> {
-  if (frame.state.group.interrupted !== undefined) throw new Interrupted(frame.state.group.interrupted);
+  if (frame.state.group.interrupted !== undefined)
+    throw new Interrupted(frame.state.group.interrupted);
   try {
     return yield* runUnguarded(node, frame);
   } catch (error) {
     const code = yield* afterProblem(error, frame);
-    const endsList = LISTS.has(innerType(node)) && frame.state.options.has('e') && frame.state.conditions === 0;
+    const endsList =
+      LISTS.has(innerType(node)) && frame.state.options.has('e') && frame.state.conditions === 0;
     if (error instanceof EndingProblem || endsList) throw new ExitShell(code);
     return code;
   }
@@ -313,16 +421,25 @@ function* runUnguarded<W>(node: CommandNode, frame: ExecContext<W>): Task<number
   }
 }
 
-function* runBody<W>({ node: { body }, source }: ShellFunction, frame: ExecContext<W>): Task<number, W> {
+function* runBody<W>(
+  { node: { body }, source }: ShellFunction,
+  frame: ExecContext<W>,
+): Task<number, W> {
   try {
-    return yield* body.type === 'CompoundList' ? runList(body, { ...frame, source }) : runCommand(body, { ...frame, source });
+    return yield* body.type === 'CompoundList'
+      ? runList(body, { ...frame, source })
+      : runCommand(body, { ...frame, source });
   } catch (error) {
     if (error instanceof ReturnFunction) return error.code;
     throw error;
   }
 }
 
-function* callFunction<W>(name: string, args: readonly string[], frame: ExecContext<W>): Task<number, W> {
+function* callFunction<W>(
+  name: string,
+  args: readonly string[],
+  frame: ExecContext<W>,
+): Task<number, W> {
   const found = frame.state.functions.get(name);
   if (found === undefined) return 127;
   const { state } = frame;
@@ -346,7 +463,11 @@ function* callFunction<W>(name: string, args: readonly string[], frame: ExecCont
   }
 }
 
-function* runWords<W>(argv: readonly string[], frame: ExecContext<W>, env: Readonly<Record<string, string>> = {}): Task<number, W> {
+function* runWords<W>(
+  argv: readonly string[],
+  frame: ExecContext<W>,
+  env: Readonly<Record<string, string>> = {},
+): Task<number, W> {
   return yield* deeper(frame, () => runSimple({ argv, env }, frame, callFunction));
 }
 
@@ -354,10 +475,13 @@ function* runCompound<W>(node: CompoundCommand, frame: ExecContext<W>): Task<num
   switch (node.type) {
     case 'If':
       if ((yield* runCondition(node.clause, frame)) === 0) return yield* runList(node.then, frame);
-      for (const other of node.elif) if ((yield* runCondition(other.clause, frame)) === 0) return yield* runList(other.then, frame);
+      for (const other of node.elif)
+        if ((yield* runCondition(other.clause, frame)) === 0)
+          return yield* runList(other.then, frame);
       return node.else === undefined ? 0 : yield* runList(node.else, frame);
     case 'For': {
-      const words = node.wordlist === undefined ? frame.state.args : yield* expandWords(frame, node.wordlist);
+      const words =
+        node.wordlist === undefined ? frame.state.args : yield* expandWords(frame, node.wordlist);
       let at = 0;
       return yield* loop(
         frame,
@@ -399,26 +523,37 @@ function* runCompound<W>(node: CompoundCommand, frame: ExecContext<W>): Task<num
     case 'BraceGroup':
       return yield* runList(node.body, frame);
     case 'ArithmeticCommand':
-      return node.expression !== undefined && (yield* arithmetic(frame, node.expression)) !== 0n ? 0 : 1;
+      return node.expression !== undefined && (yield* arithmetic(frame, node.expression)) !== 0n
+        ? 0
+        : 1;
     case 'TestCommand':
       return (yield* testExpression(frame, node.expression)) ? 0 : 1;
     case 'Select': {
-      const words = node.wordlist === undefined ? frame.state.args : yield* expandWords(frame, node.wordlist);
+      const words =
+        node.wordlist === undefined ? frame.state.args : yield* expandWords(frame, node.wordlist);
       return yield* select(frame, node.name.text, words, () => runList(node.body, frame));
     }
   }
 }
 
-const runCondition = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> => asCondition(frame, () => runList(list, frame));
+const runCondition = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> =>
+  asCondition(frame, () => runList(list, frame));
 
-function* runCase<W>(node: Extract<CompoundCommand, { readonly type: 'Case' }>, frame: ExecContext<W>): Task<number, W> {
+function* runCase<W>(
+  node: Extract<CompoundCommand, { readonly type: 'Case' }>,
+  frame: ExecContext<W>,
+): Task<number, W> {
   const word = yield* expandOne(frame, node.word);
   let code = 0;
   let falls = false;
   for (const item of node.items) {
     let isHit = falls;
     for (const pattern of item.pattern)
-      isHit ||= matchesPattern(word, yield* expandPattern(frame, pattern), `x${patternFlags(frame.state.options)}`);
+      isHit ||= matchesPattern(
+        word,
+        yield* expandPattern(frame, pattern),
+        `x${patternFlags(frame.state.options)}`,
+      );
     if (!isHit) continue;
     code = yield* runList(item.body, frame);
     if (item.terminator === undefined || item.terminator === ';;') return code;
@@ -429,6 +564,13 @@ function* runCase<W>(node: Extract<CompoundCommand, { readonly type: 'Case' }>, 
 
 /** Says which jobs ended since it was said last. */
 export function* announceJobs<W>(frame: Pick<ExecContext<W>, 'state' | 'streams'>): Task<void, W> {
-  const full: ExecContext<W> = { ...frame, source: '', substitute, stream, command: runWords, script: runScriptText };
+  const full: ExecContext<W> = {
+    ...frame,
+    source: '',
+    substitute,
+    stream,
+    command: runWords,
+    script: runScriptText,
+  };
   for (const job of frame.state.shared.jobs.takeEnded()) yield* print(full, jobLine(job, true));
 }

@@ -38,17 +38,29 @@ export class Jobs {
 
   add(text: string, parent: Job['parent'], group: TaskGroup, task: TaskHandle): Job {
     const number = Math.max(0, ...this.#jobs.map((j) => j.number)) + 1;
-    const job: Job = { number, pid: String(++this.#nextPid), text, parent, group, task, told: false };
+    const job: Job = {
+      number,
+      pid: String(++this.#nextPid),
+      text,
+      parent,
+      group,
+      task,
+      told: false,
+    };
     this.#jobs.push(job);
     return job;
   }
 
   /** By `%1`, `%%`, `%+`, `%name`, a pid, or the newest. */
   find(name: string | undefined): Job | undefined {
-    if (name === undefined || name === '%%' || name === '%+' || name === '%') return this.#jobs.at(-1);
+    if (name === undefined || name === '%%' || name === '%+' || name === '%')
+      return this.#jobs.at(-1);
     if (name.startsWith('%')) {
       const rest = name.slice(1);
-      return this.#jobs.find((j) => String(j.number) === rest) ?? this.#jobs.find((j) => j.text.startsWith(rest));
+      return (
+        this.#jobs.find((j) => String(j.number) === rest) ??
+        this.#jobs.find((j) => j.text.startsWith(rest))
+      );
     }
     return this.#jobs.find((j) => j.pid === name);
   }
@@ -68,6 +80,12 @@ export class Jobs {
 /** As bash lists a job. */
 export function jobLine(job: Job, latest: boolean): string {
   const { task } = job;
-  const state = !task.done ? 'Running' : task.code === 0 ? 'Done' : task.code === 143 ? 'Terminated' : `Exit ${task.code}`;
+  const state = !task.done
+    ? 'Running'
+    : task.code === 0
+      ? 'Done'
+      : task.code === 143
+        ? 'Terminated'
+        : `Exit ${task.code}`;
   return `[${job.number}]${latest ? '+' : '-'}  ${state.padEnd(23)} ${job.text}${task.done ? '' : ' &'}\n`;
 }

@@ -7,7 +7,11 @@ import { readLine } from '#terminal/shell/streams.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 
 /** Rounds of a loop. @param next whether there is another round */
-export function* loop<W>(frame: ExecContext<W>, body: () => Task<number, W>, next: () => Task<boolean, W>): Task<number, W> {
+export function* loop<W>(
+  frame: ExecContext<W>,
+  body: () => Task<number, W>,
+  next: () => Task<boolean, W>,
+): Task<number, W> {
   frame.state.loops++;
   try {
     let code = 0;
@@ -29,13 +33,21 @@ export function* loop<W>(frame: ExecContext<W>, body: () => Task<number, W>, nex
 }
 
 /** A round for each answer to a menu, which an empty answer shows again. */
-export function* select<W>(frame: ExecContext<W>, name: string, words: readonly string[], body: () => Task<number, W>): Task<number, W> {
+export function* select<W>(
+  frame: ExecContext<W>,
+  name: string,
+  words: readonly string[],
+  body: () => Task<number, W>,
+): Task<number, W> {
   const menu = words.map((word, i) => `${i + 1}) ${word}\n`).join('');
   let answer: string | undefined = '';
   if (words.length === 0) return 0;
   const code = yield* loop(frame, body, function* () {
     do {
-      yield* printError(frame, (answer === '' ? menu : '') + (variable(frame.state, 'PS3') ?? '#? '));
+      yield* printError(
+        frame,
+        (answer === '' ? menu : '') + (variable(frame.state, 'PS3') ?? '#? '),
+      );
       answer = (yield* readLine(frame.streams.stdin))?.text;
     } while (answer === '');
     if (answer === undefined) return false;

@@ -20,7 +20,11 @@ export type ParsedShell =
 /** Columns count from 1 in the whole text. */
 export function parseShell(source: string): ParsedShell {
   if (source.length > SCRIPT_LENGTH_MAX)
-    return { type: 'error', message: `longer than ${SCRIPT_LENGTH_MAX} characters`, column: SCRIPT_LENGTH_MAX };
+    return {
+      type: 'error',
+      message: `longer than ${SCRIPT_LENGTH_MAX} characters`,
+      column: SCRIPT_LENGTH_MAX,
+    };
   const script = parse(source);
   const [error] = script.errors ?? [];
   const last = script.errors?.at(-1) ?? error;
@@ -29,11 +33,16 @@ export function parseShell(source: string): ParsedShell {
     const isOpen = isOpenEnd(last.message, source.slice(last.pos));
     return { type: isOpen ? 'incomplete' : 'error', message: error.message, column };
   }
-  if (/(^|[^\\])(\\\\)*\\$/.test(source)) return { type: 'incomplete', message: 'a line must follow \\', column: source.length };
+  if (/(^|[^\\])(\\\\)*\\$/.test(source))
+    return { type: 'incomplete', message: 'a line must follow \\', column: source.length };
   const open = openHereDocument(script, source);
   return open === undefined
     ? { type: 'ok', script, source }
-    : { type: 'incomplete', message: `no ${open} ends the here-document`, column: source.length + 1 };
+    : {
+        type: 'incomplete',
+        message: `no ${open} ends the here-document`,
+        column: source.length + 1,
+      };
 }
 
 /** Characters parsed while looking for the end of one command. Each attempt starts over, so this bounds the time. */
@@ -43,7 +52,8 @@ const REPARSED_MAX = 64 * 1024 * 1024;
 function closerOf(message: string): string {
   if (message === 'unterminated single quote') return "'";
   if (message === 'unterminated double quote') return '"';
-  const [, delimiter, keyword] = /^no (.+) ends the here-document$|^expected '(\w+)' to close/.exec(message) ?? [];
+  const [, delimiter, keyword] =
+    /^no (.+) ends the here-document$|^expected '(\w+)' to close/.exec(message) ?? [];
   return delimiter ?? keyword ?? '';
 }
 
@@ -51,7 +61,11 @@ function closerOf(message: string): string {
  * Returns the index of the line that completes a command, or an error message.
  * @param start the text of the command on line `first`
  */
-export function lastLineOfCommand(start: string, lines: readonly string[], first: number): number | string {
+export function lastLineOfCommand(
+  start: string,
+  lines: readonly string[],
+  first: number,
+): number | string {
   let [source, closer, parsedLength] = [start, '', 0];
   for (let at = first; at < lines.length; at++) {
     const line = lines[at] ?? '';
@@ -61,7 +75,8 @@ export function lastLineOfCommand(start: string, lines: readonly string[], first
     if (parsed.type !== 'incomplete') return at;
     closer = closerOf(parsed.message);
     parsedLength += source.length;
-    if (parsedLength > REPARSED_MAX) return `the command is still open after ${at - first + 1} lines: ${parsed.message}`;
+    if (parsedLength > REPARSED_MAX)
+      return `the command is still open after ${at - first + 1} lines: ${parsed.message}`;
   }
   return 'more lines must follow: something is not closed';
 }
@@ -69,9 +84,15 @@ export function lastLineOfCommand(start: string, lines: readonly string[], first
 /** The lines before the command in which an error lies: bash runs them before it reads further. */
 export function linesBefore(source: string, column: number): string {
   if (source.length > SCRIPT_LENGTH_MAX) return '';
-  const places = [...parse(source).commands.flatMap(({ pos }) => (pos < column ? pos : [])), column - 1];
+  const places = [
+    ...parse(source).commands.flatMap(({ pos }) => (pos < column ? pos : [])),
+    column - 1,
+  ];
   const ends = places.slice(-CUTS_TRIED).map((pos) => source.slice(0, pos).lastIndexOf('\n'));
-  return source.slice(0, ends.findLast((end) => end > 0 && parseShell(source.slice(0, end)).type === 'ok') ?? 0);
+  return source.slice(
+    0,
+    ends.findLast((end) => end > 0 && parseShell(source.slice(0, end)).type === 'ok') ?? 0,
+  );
 }
 
 /** Each try reads the whole text again. */
@@ -91,11 +112,20 @@ function openHereDocument(script: ParsedScript, source: string): string | undefi
   const stack: unknown[] = [script];
   for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
     if (typeof node !== 'object' || node === null) continue;
-    if ('type' in node && node.type === 'HereDoc' && 'closing' in node && node.closing === undefined)
-      return 'delimiter' in node && typeof node.delimiter === 'object' && node.delimiter !== null && 'value' in node.delimiter
+    if (
+      'type' in node &&
+      node.type === 'HereDoc' &&
+      'closing' in node &&
+      node.closing === undefined
+    )
+      return 'delimiter' in node &&
+        typeof node.delimiter === 'object' &&
+        node.delimiter !== null &&
+        'value' in node.delimiter
         ? String(node.delimiter.value)
         : 'line';
-    for (const child of Object.values(node)) if (typeof child === 'object' && child !== null) stack.push(child);
+    for (const child of Object.values(node))
+      if (typeof child === 'object' && child !== null) stack.push(child);
   }
   return undefined;
 }

@@ -45,24 +45,33 @@ export function* runPiped<W>(
       streams,
     };
     const mine = i === 0 ? undefined : stdin;
-    tasks.push(shared.scheduler.spawn(pipeStage(run(command, stage), mine, last ? undefined : pipe), group));
+    tasks.push(
+      shared.scheduler.spawn(pipeStage(run(command, stage), mine, last ? undefined : pipe), group),
+    );
     stdin = pipe;
     typed = false;
   }
   try {
     yield { type: 'ended', tasks };
   } catch (error) {
-    if (error instanceof Interrupted) for (const task of tasks) shared.scheduler.cancel(task, error.code);
+    if (error instanceof Interrupted)
+      for (const task of tasks) shared.scheduler.cancel(task, error.code);
     throw error;
   }
   if (group.interrupted !== undefined) throw new Interrupted(group.interrupted);
   frame.state.pipeStatus = tasks.map((task) => task.code);
-  const failed = frame.state.options.has('pipefail') ? tasks.findLast((task) => task.code !== 0) : undefined;
+  const failed = frame.state.options.has('pipefail')
+    ? tasks.findLast((task) => task.code !== 0)
+    : undefined;
   return (failed ?? tasks.at(-1))?.code ?? 0;
 }
 
 /** A command between two pipes: its end closes both. */
-export function* pipeStage<W>(task: Task<number, W>, input: Pipe | undefined, output: Pipe | undefined): Task<number, W> {
+export function* pipeStage<W>(
+  task: Task<number, W>,
+  input: Pipe | undefined,
+  output: Pipe | undefined,
+): Task<number, W> {
   try {
     return yield* task;
   } finally {

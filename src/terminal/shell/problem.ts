@@ -8,7 +8,10 @@ import { WriteFailed } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** What leaves a subshell ends it and no more. */
-function* subshell<W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Task<number, W>): Task<number, W> {
+function* subshell<W>(
+  frame: ExecContext<W>,
+  run: (frame: ExecContext<W>) => Task<number, W>,
+): Task<number, W> {
   try {
     return yield* run(frame);
   } catch (error) {
@@ -19,11 +22,16 @@ function* subshell<W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Tas
 }
 
 /** At its end runs what it has trapped for that. */
-export const subshellWithTrap = <W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Task<number, W>): Task<number, W> =>
-  subshell(frame, () => withTraps(frame, () => subshell(frame, run)));
+export const subshellWithTrap = <W>(
+  frame: ExecContext<W>,
+  run: (frame: ExecContext<W>) => Task<number, W>,
+): Task<number, W> => subshell(frame, () => withTraps(frame, () => subshell(frame, run)));
 
 /** A task of its own: what goes wrong in it is said and becomes its exit code. */
-export function* guarded<W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Task<number, W>): Task<number, W> {
+export function* guarded<W>(
+  frame: ExecContext<W>,
+  run: (frame: ExecContext<W>) => Task<number, W>,
+): Task<number, W> {
   try {
     return yield* subshell(frame, run);
   } catch (error) {

@@ -29,7 +29,11 @@ const SAYS_AT_ONCE: ReadonlySet<string> = new Set(['echo', 'printf']);
  * @param command its name, if there is one
  * @throws CommandError
  */
-export function* openRedirects<W>(redirects: readonly Redirection[], frame: ExecContext<W>, command = ''): Task<Opened<W>, W> {
+export function* openRedirects<W>(
+  redirects: readonly Redirection[],
+  frame: ExecContext<W>,
+  command = '',
+): Task<Opened<W>, W> {
   let { streams } = frame;
   const isAtOnce =
     frame.state.shared.isOfFirstRelease === true ||
@@ -37,17 +41,25 @@ export function* openRedirects<W>(redirects: readonly Redirection[], frame: Exec
     (command === 'cat' && redirects.some((r) => r.type !== 'Redirect'));
   const files: OpenFile[] = [];
   for (const redirect of redirects) {
-    if (redirect.type === 'HereDoc') streams = withInput(redirect, streams, yield* hereDocument(redirect, frame));
+    if (redirect.type === 'HereDoc')
+      streams = withInput(redirect, streams, yield* hereDocument(redirect, frame));
     else if (redirect.type === 'HereString')
-      streams = withInput(redirect, streams, `${redirect.target === undefined ? '' : yield* expandOne(frame, redirect.target)}\n`);
+      streams = withInput(
+        redirect,
+        streams,
+        `${redirect.target === undefined ? '' : yield* expandOne(frame, redirect.target)}\n`,
+      );
     else streams = yield* openOne(redirect, frame, streams, files, isAtOnce);
   }
   const { host, locks } = frame.state.shared;
-  const write = (path: string, data: Uint8Array, append: boolean) => host.file({ type: 'write', path, data, append });
+  const write = (path: string, data: Uint8Array, append: boolean) =>
+    host.file({ type: 'write', path, data, append });
   return {
     streams,
     *close() {
-      const isOwn = streams.stdin !== frame.streams.stdin && ![...(frame.streams.more?.values() ?? [])].includes(streams.stdin);
+      const isOwn =
+        streams.stdin !== frame.streams.stdin &&
+        ![...(frame.streams.more?.values() ?? [])].includes(streams.stdin);
       if (isOwn) streams.stdin.close(); // who still writes into it is told
       yield* endFed(streams, frame);
       for (const file of files) {
@@ -59,10 +71,16 @@ export function* openRedirects<W>(redirects: readonly Redirection[], frame: Exec
 }
 
 /** Nobody writes to a `>(…)` any more: it says what it has to say. */
-export function* endFed<W>({ stdout, stderr }: Streams, { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>): Task<void, W> {
+export function* endFed<W>(
+  { stdout, stderr }: Streams,
+  { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>,
+): Task<void, W> {
   const { fed } = state.shared;
   for (const sink of [stdout, stderr]) {
-    const reader = sink.type === 'pipe' && sink !== streams.stdout && sink !== streams.stderr ? fed.get(sink.pipe) : undefined;
+    const reader =
+      sink.type === 'pipe' && sink !== streams.stdout && sink !== streams.stderr
+        ? fed.get(sink.pipe)
+        : undefined;
     if (sink.type !== 'pipe' || reader === undefined) continue;
     fed.delete(sink.pipe);
     sink.pipe.end();
@@ -82,25 +100,39 @@ function* hereDocument<W>(node: HereDoc, frame: ExecContext<W>): Task<string, W>
   const untabbed = (text: string, isFirst: boolean): string =>
     node.operator === '<<-' ? text.replace(isFirst ? /^\t+/gm : /(?<=\n)\t+/g, '') : text;
   if (node.delimiter?.quoted === true || body.parts === undefined) return untabbed(body.text, true);
-  const parts = body.parts.map((part, i) => (part.type === 'Literal' ? { ...part, value: untabbed(part.value, i === 0) } : part));
+  const parts = body.parts.map((part, i) =>
+    part.type === 'Literal' ? { ...part, value: untabbed(part.value, i === 0) } : part,
+  );
   return yield* expandParts(frame, parts);
 }
 
-function* openOne<W>(redirect: Redirect, frame: ExecContext<W>, streams: Streams, files: OpenFile[], isAtOnce: boolean): Task<Streams, W> {
+function* openOne<W>(
+  redirect: Redirect,
+  frame: ExecContext<W>,
+  streams: Streams,
+  files: OpenFile[],
+  isAtOnce: boolean,
+): Task<Streams, W> {
   const { operator, descriptor } = redirect;
-  const [name, ...more] = redirect.target === undefined ? [''] : yield* expandWords(frame, [redirect.target]);
-  if (name === undefined || more.length > 0) throw new CommandError(`${redirect.target?.text ?? ''}: ambiguous redirect`);
+  const [name, ...more] =
+    redirect.target === undefined ? [''] : yield* expandWords(frame, [redirect.target]);
+  if (name === undefined || more.length > 0)
+    throw new CommandError(`${redirect.target?.text ?? ''}: ambiguous redirect`);
   const number =
     descriptor === undefined || descriptor.type === 'FileDescriptor'
       ? descriptor?.value
       : namedNumber(descriptor.name, name === '-', frame, streams);
   if (operator === '<' || operator === '<>') {
     const input = yield* openInput(name, frame);
-    return number === undefined || number === 0 ? { ...streams, stdin: input, typed: false } : withMore(streams, number, input);
+    return number === undefined || number === 0
+      ? { ...streams, stdin: input, typed: false }
+      : withMore(streams, number, input);
   }
   if (operator === '<&') {
     if (name === '-')
-      return (number ?? 0) === 0 ? { ...streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } : withMore(streams, number ?? 0, undefined);
+      return (number ?? 0) === 0
+        ? { ...streams, stdin: Pipe.of(EMPTY_BYTES), typed: false }
+        : withMore(streams, number ?? 0, undefined);
     const input = name === '0' ? streams.stdin : streams.more?.get(Number(name));
     if (!(input instanceof Pipe)) throw new CommandError(`${name}: Bad file descriptor`);
     if ((number ?? 0) > 0) return withMore(streams, number ?? 0, input);
@@ -116,11 +148,17 @@ function* openOne<W>(redirect: Redirect, frame: ExecContext<W>, streams: Streams
           : name === '-'
             ? ({ type: 'nothing' } as const)
             : streams.more?.get(Number(name));
-    if (source === undefined || source instanceof Pipe) throw new CommandError(`${name}: Bad file descriptor`);
+    if (source === undefined || source instanceof Pipe)
+      throw new CommandError(`${name}: Bad file descriptor`);
     return put(streams, number ?? 1, source);
   }
   const sink = yield* openOutput(name, operator === '>>' || operator === '&>>', frame);
-  if (frame.state.options.has('C') && sink.type === 'file' && sink.file.exists && (operator === '>' || operator === '&>'))
+  if (
+    frame.state.options.has('C') &&
+    sink.type === 'file' &&
+    sink.file.exists &&
+    (operator === '>' || operator === '&>')
+  )
     throw new CommandError(`${name}: cannot overwrite existing file`);
   if (sink.type === 'file') {
     if (!isAtOnce) yield* empty(sink.file, frame);
@@ -132,7 +170,12 @@ function* openOne<W>(redirect: Redirect, frame: ExecContext<W>, streams: Streams
 }
 
 /** `{name}>`: a free number from 10 on goes into the variable; to close, it is taken from there. */
-function namedNumber<W>(name: string, closes: boolean, { state }: ExecContext<W>, { more }: Streams): number {
+function namedNumber<W>(
+  name: string,
+  closes: boolean,
+  { state }: ExecContext<W>,
+  { more }: Streams,
+): number {
   if (!closes) setVariable(state, name, String(Math.max(9, ...(more?.keys() ?? [])) + 1));
   return Number(variable(state, name));
 }
@@ -156,9 +199,14 @@ function* openInput<W>(name: string, frame: ExecContext<W>): Task<Pipe, W> {
   if (special !== undefined) return special;
   if (yield* connects(frame, name)) return Pipe.of(EMPTY_BYTES);
   if (name === '') throw new CommandError('a file is missing');
-  const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
+  const answer = yield* frame.state.shared.host.file({
+    type: 'read',
+    path: resolvePath(name, frame.state.cwd),
+  });
   if (answer.type === 'data') return Pipe.of(answer.data);
-  throw new CommandError(`${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+  throw new CommandError(
+    `${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+  );
 }
 
 function* openOutput<W>(name: string, append: boolean, frame: ExecContext<W>): Task<Sink, W> {
@@ -175,7 +223,15 @@ function* openOutput<W>(name: string, append: boolean, frame: ExecContext<W>): T
 export function* openSink<W>(name: string, append: boolean, frame: ExecContext<W>): Task<Sink, W> {
   if (frame.state.shared.isOfFirstRelease === true && !name.startsWith('/dev/')) {
     const isThere = yield* exists(frame, name);
-    return { type: 'file', file: { path: resolvePath(name, frame.state.cwd), name, exists: isThere, fresh: !(append && isThere) } };
+    return {
+      type: 'file',
+      file: {
+        path: resolvePath(name, frame.state.cwd),
+        name,
+        exists: isThere,
+        fresh: !(append && isThere),
+      },
+    };
   }
   const sink = yield* openOutput(name, append, frame);
   if (sink.type === 'file') yield* empty(sink.file, frame);
@@ -183,14 +239,22 @@ export function* openSink<W>(name: string, append: boolean, frame: ExecContext<W
 }
 
 /** A file to be written; nothing is changed yet. @throws CommandError */
-export function* openFile<W>(name: string, append: boolean, frame: ExecContext<W>): Task<OpenFile, W> {
+export function* openFile<W>(
+  name: string,
+  append: boolean,
+  frame: ExecContext<W>,
+): Task<OpenFile, W> {
   const path = resolvePath(name, frame.state.cwd);
   const answer = yield* frame.state.shared.host.file({ type: 'list', path });
   if (answer.type === 'names' && answer.folder) throw new CommandError(`${name}: Is a directory`);
   const isThere = answer.type === 'names';
-  if (answer.type === 'error' && answer.code !== 'ENOENT') throw new CommandError(`${name}: ${sentence(answer.message)}`);
+  if (answer.type === 'error' && answer.code !== 'ENOENT')
+    throw new CommandError(`${name}: ${sentence(answer.message)}`);
   if (!isThere) {
-    const above = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath('..', path) });
+    const above = yield* frame.state.shared.host.file({
+      type: 'list',
+      path: resolvePath('..', path),
+    });
     if (above.type === 'error') throw new CommandError(`${name}: ${sentence(above.message)}`);
   }
   const isEmpty = isThere && (answer.entries[0]?.bytes ?? 0) === 0;
@@ -201,6 +265,11 @@ export function* openFile<W>(name: string, append: boolean, frame: ExecContext<W
 export function* empty<W>(file: OpenFile, frame: ExecContext<W>): Task<void, W> {
   if (!file.fresh) return;
   file.fresh = false;
-  const answer = yield* frame.state.shared.host.file({ type: 'write', path: file.path, data: EMPTY_BYTES, append: false });
+  const answer = yield* frame.state.shared.host.file({
+    type: 'write',
+    path: file.path,
+    data: EMPTY_BYTES,
+    append: false,
+  });
   if (answer.type === 'error') throw new CommandError(`${file.name}: ${sentence(answer.message)}`);
 }

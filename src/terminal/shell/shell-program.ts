@@ -5,7 +5,13 @@
  */
 
 import type { FileAnswer } from '#terminal/file-request.ts';
-import type { Program, ProgramRegistry, ProgramEffect, ProgramEvent, ProgramStart } from '#terminal/program.ts';
+import type {
+  Program,
+  ProgramRegistry,
+  ProgramEffect,
+  ProgramEvent,
+  ProgramStart,
+} from '#terminal/program.ts';
 import { TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import type { ExternalCommand, ShellHost } from '#terminal/shell/host.ts';
@@ -95,10 +101,18 @@ class ShellRun {
       terminal: false,
       write: (data) => void this.#effects.push({ type, data }),
     });
-    const streams: Streams = { stdin: this.#stdin, typed: false, stdout: sink('stdout'), stderr: sink('stderr') };
+    const streams: Streams = {
+      stdin: this.#stdin,
+      typed: false,
+      stdout: sink('stdout'),
+      stderr: sink('stderr'),
+    };
     const [name = 'sh'] = start.argv;
     const state = createState(shared, this.#group, name, start.env, []);
-    this.#task = this.#scheduler.spawn(runText(quoteWords(start.argv), state, streams, name), this.#group);
+    this.#task = this.#scheduler.spawn(
+      runText(quoteWords(start.argv), state, streams, name),
+      this.#group,
+    );
     this.#scheduler.run();
   }
 
@@ -115,7 +129,14 @@ class ShellRun {
 
   /** False for an answer to something that it never asked: another version of the shell did. */
   expects(event: ProgramEvent): boolean {
-    const number = 'timer' in event ? event.timer : 'file' in event ? event.file : 'child' in event ? event.child : undefined;
+    const number =
+      'timer' in event
+        ? event.timer
+        : 'file' in event
+          ? event.file
+          : 'child' in event
+            ? event.child
+            : undefined;
     return number === undefined || this.#asked[number - 1] === event.type;
   }
 
@@ -146,7 +167,10 @@ class ShellRun {
     this.#proceed();
   }
 
-  #onChild(number: number, event: Extract<ProgramEvent, { readonly type: 'child' }>['event']): void {
+  #onChild(
+    number: number,
+    event: Extract<ProgramEvent, { readonly type: 'child' }>['event'],
+  ): void {
     const child = this.#children.get(number);
     if (child === undefined) return;
     if (event.type === 'output') child.chunks.push({ stderr: event.stderr, data: event.data });
@@ -202,8 +226,13 @@ class ShellRun {
       output: inherits ? 'inherit' : 'piped',
       input: whole ? input : undefined,
     });
-    group.processes.set(`child ${number}`, (signal) => void this.#effects.push({ type: 'child-signal', child: number, signal }));
-    const feeder = whole ? undefined : this.#scheduler.spawn(this.#feed(number, streams.stdin), group);
+    group.processes.set(
+      `child ${number}`,
+      (signal) => void this.#effects.push({ type: 'child-signal', child: number, signal }),
+    );
+    const feeder = whole
+      ? undefined
+      : this.#scheduler.spawn(this.#feed(number, streams.stdin), group);
     try {
       return yield* this.#follow(child, argv[0] ?? '', streams);
     } finally {
@@ -221,13 +250,18 @@ class ShellRun {
   #readsInput(argv: readonly string[], env: Readonly<Record<string, string>>): boolean {
     if (env['ETCDCTL_API'] === '2') return true;
     const program = this.#programs[argv[0] ?? ''];
-    return program?.reads?.(program.start({ ...this.#start, argv, env, columns: 0 }).state) ?? false;
+    return (
+      program?.reads?.(program.start({ ...this.#start, argv, env, columns: 0 }).state) ?? false
+    );
   }
 
   *#follow(child: ChildState, name: string, streams: Streams): Task<number, ProgramWait> {
-    const isReady = (): boolean => child.chunks.length > 0 || child.code !== undefined || child.failure !== undefined;
+    const isReady = (): boolean =>
+      child.chunks.length > 0 || child.code !== undefined || child.failure !== undefined;
     const write = (sink: Sink, data: Bytes): Task<void, ProgramWait> =>
-      writeTo(sink, data, (path, bytes, append) => this.#file({ type: 'write', path, data: bytes, append }));
+      writeTo(sink, data, (path, bytes, append) =>
+        this.#file({ type: 'write', path, data: bytes, append }),
+      );
     for (;;) {
       if (!isReady()) yield { type: 'host', wait: { isReady } };
       for (let chunk = child.chunks.shift(); chunk !== undefined; chunk = child.chunks.shift())
@@ -245,7 +279,12 @@ class ShellRun {
       if (!pipe.isReadable) yield { type: 'readable', pipe };
       const data = pipe.take();
       const end = pipe.isAtEnd;
-      this.#effects.push({ type: 'child-input', child, data: data.length === 0 ? EMPTY_BYTES : data, end });
+      this.#effects.push({
+        type: 'child-input',
+        child,
+        data: data.length === 0 ? EMPTY_BYTES : data,
+        end,
+      });
       if (end) return 0;
     }
   }
@@ -265,11 +304,15 @@ export function shellProgram(programs: ProgramRegistry): Program {
     },
     step(plain, event, now) {
       const old = plain as unknown as ShellProgramState; // what this program returned before
-      if (old.events.length >= EVENTS_MAX) return { state: plain, effects: givingUp('has run for too long') };
+      if (old.events.length >= EVENTS_MAX)
+        return { state: plain, effects: givingUp('has run for too long') };
       const run = LIVE.get(old) ?? replay(old, programs);
       LIVE.delete(old);
       if (run?.expects(event) !== true)
-        return { state: plain, effects: givingUp('was begun by another version of the playground: start it again') };
+        return {
+          state: plain,
+          effects: givingUp('was begun by another version of the playground: start it again'),
+        };
       run.handle(event, now);
       const state: ShellProgramState = { ...old, events: [...old.events, [now, event]] };
       LIVE.set(state, run);
@@ -296,4 +339,11 @@ function replay(state: ShellProgramState, programs: ProgramRegistry): ShellRun |
 }
 
 /** Names under which the shell's own commands can be started as programs. */
-export const SHELL_PROGRAM_NAMES: readonly string[] = [...Object.keys(TOOLS), 'true', 'false', 'test', '[', 'pwd'];
+export const SHELL_PROGRAM_NAMES: readonly string[] = [
+  ...Object.keys(TOOLS),
+  'true',
+  'false',
+  'test',
+  '[',
+  'pwd',
+];

@@ -18,7 +18,13 @@ import { printError, print, type ExecContext } from '#terminal/shell/exec-contex
 import { afterProblem } from '#terminal/shell/problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
-import { childShell, environment, exportedFunction, setVariable, variable } from '#terminal/shell/state.ts';
+import {
+  childShell,
+  environment,
+  exportedFunction,
+  setVariable,
+  variable,
+} from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
@@ -30,12 +36,22 @@ export interface Ready {
   readonly env: Readonly<Record<string, string>>;
 }
 
-type CallFunction = <W>(name: string, args: readonly string[], frame: ExecContext<W>) => Task<number, W>;
+type CallFunction = <W>(
+  name: string,
+  args: readonly string[],
+  frame: ExecContext<W>,
+) => Task<number, W>;
 
-export function* runSimple<W>(command: Command | Ready, frame: ExecContext<W>, callFunction: CallFunction): Task<number, W> {
+export function* runSimple<W>(
+  command: Command | Ready,
+  frame: ExecContext<W>,
+  callFunction: CallFunction,
+): Task<number, W> {
   if (!('type' in command)) return yield* dispatch(command.argv, command.env, frame, callFunction);
   if (command.name?.text === 'play') return yield* runPlay(command, frame);
-  const args = DECLARING.has(command.name?.text ?? '') ? yield* declareArrays(command, frame) : command.args;
+  const args = DECLARING.has(command.name?.text ?? '')
+    ? yield* declareArrays(command, frame)
+    : command.args;
   if (args === undefined) return 0;
   const { substitutions } = frame.state;
   const argv = command.name === undefined ? [] : yield* expandWords(frame, [command.name]);
@@ -57,7 +73,8 @@ export function* runSimple<W>(command: Command | Ready, frame: ExecContext<W>, c
   let isLasting = false;
   try {
     const inner = { ...frame, streams: opened.streams };
-    if (argv.length === 0) return frame.state.substitutions > substitutions ? frame.state.status : 0;
+    if (argv.length === 0)
+      return frame.state.substitutions > substitutions ? frame.state.status : 0;
     if (argv.length === 1 && argv[0] === 'exec') {
       isLasting = true;
       frame.state.lasting.set(frame.streams, opened.streams);
@@ -66,7 +83,8 @@ export function* runSimple<W>(command: Command | Ready, frame: ExecContext<W>, c
     if (frame.state.options.has('x')) yield* printError(frame, `+ ${argv.join(' ')}\n`);
     const [first = '', ...others] = argv;
     const alias = command.name?.text === first ? frame.state.aliases.get(first) : undefined;
-    if (alias !== undefined) return yield* withVariables(inner, env, () => runAlias(first, alias, others, inner));
+    if (alias !== undefined)
+      return yield* withVariables(inner, env, () => runAlias(first, alias, others, inner));
     return yield* dispatch(argv, env, inner, callFunction);
   } finally {
     frame.state.lastWord = argv.at(-1) ?? '';
@@ -78,14 +96,38 @@ export function* runSimple<W>(command: Command | Ready, frame: ExecContext<W>, c
 const wordOfArgument = (argument: Word | Assignment): Word =>
   argument.type === 'Word'
     ? argument
-    : { type: 'Word', text: argument.text, value: argument.text, pos: argument.pos, end: argument.end, parts: assignmentParts(argument) };
+    : {
+        type: 'Word',
+        text: argument.text,
+        value: argument.text,
+        pos: argument.pos,
+        end: argument.end,
+        parts: assignmentParts(argument),
+      };
 
 function assignmentParts(argument: Assignment): Word['parts'] {
   if (argument.value.type !== 'Word') return undefined;
   const { value } = argument;
   const head = argument.text.slice(0, argument.text.length - value.text.length);
-  const first = { type: 'Literal', pos: argument.pos, end: value.pos, value: head, text: head } as const;
-  return [first, ...(value.parts ?? [{ type: 'Literal', pos: value.pos, end: value.end, value: value.value, text: value.text } as const])];
+  const first = {
+    type: 'Literal',
+    pos: argument.pos,
+    end: value.pos,
+    value: head,
+    text: head,
+  } as const;
+  return [
+    first,
+    ...(value.parts ?? [
+      {
+        type: 'Literal',
+        pos: value.pos,
+        end: value.end,
+        value: value.value,
+        text: value.text,
+      } as const,
+    ]),
+  ];
 }
 
 /**
@@ -95,16 +137,25 @@ function assignmentParts(argument: Assignment): Word['parts'] {
 function* runPlay<W>(command: Command, frame: ExecContext<W>): Task<number, W> {
   const { play } = frame.state.shared.host;
   if (play === undefined) throw new CommandError('play: only the terminal can play the world');
-  const name = command.args[0] === undefined ? '' : yield* expandOne(frame, wordOfArgument(command.args[0]));
+  const name =
+    command.args[0] === undefined ? '' : yield* expandOne(frame, wordOfArgument(command.args[0]));
   const redirects = command.redirects.filter(
-    (each) => each.type !== 'Redirect' || isRedirection(name, each.operator, each.target?.value ?? ''),
+    (each) =>
+      each.type !== 'Redirect' || isRedirection(name, each.operator, each.target?.value ?? ''),
   );
-  const blanked = redirects.reduce((source, { pos, end }) => source.slice(0, pos).padEnd(end) + source.slice(end), frame.source);
+  const blanked = redirects.reduce(
+    (source, { pos, end }) => source.slice(0, pos).padEnd(end) + source.slice(end),
+    frame.source,
+  );
   const text = blanked.slice(command.pos, command.end);
   const lexed = lex(text, (word) => specialValue(frame, word));
   if (lexed.type === 'error') throw new CommandError(`${lexed.message} (at ${lexed.column})`, 2);
-  const words = lexed.tokens.slice(1).map((t) => (t.type === 'word' ? t : ({ ...t, type: 'word', quoted: false } as const)));
-  const argv = takesFiles(name) ? yield* expandWords(frame, command.args.map(wordOfArgument)) : undefined;
+  const words = lexed.tokens
+    .slice(1)
+    .map((t) => (t.type === 'word' ? t : ({ ...t, type: 'word', quoted: false } as const)));
+  const argv = takesFiles(name)
+    ? yield* expandWords(frame, command.args.map(wordOfArgument))
+    : undefined;
   const plain = argv?.map((w) => ({ type: 'word', text: w, column: 1, quoted: false }) as const);
   const opened = yield* openRedirects(redirects, frame);
   try {
@@ -126,7 +177,8 @@ function* dispatch<W>(
   const [word = '', ...args] = argv;
   if (word === '') throw new CommandError(': command not found', NOT_FOUND);
   if (!frame.state.functions.has(word)) yield* takeExported(word, frame);
-  if (frame.state.functions.has(word)) return yield* withVariables(frame, env, () => callFunction(word, args, frame));
+  if (frame.state.functions.has(word))
+    return yield* withVariables(frame, env, () => callFunction(word, args, frame));
   // `command NAME` passes over a function of that name, which may be the one that says so.
   const isDirect = (word === 'command' || word === 'builtin') && /^[^-]/.test(args[0] ?? '');
   return yield* runCommand(isDirect ? args : argv, env, frame);
@@ -140,7 +192,8 @@ function* runCommand<W>(
   const name = yield* nameOf(word, frame);
   if (name === undefined) return yield* runFile(word, args, frame, env);
   const own = findCommand(name);
-  if (own !== undefined) return yield* withVariables(frame, env, () => ownCommand(own, args, name, frame));
+  if (own !== undefined)
+    return yield* withVariables(frame, env, () => ownCommand(own, args, name, frame));
   return yield* runProgram(name, args, env, frame);
 }
 
@@ -153,7 +206,12 @@ function* takeExported<W>(name: string, frame: ExecContext<W>): Task<void, W> {
 /**
  * What goes wrong in a command is said where its errors go; a tool that is no part of a real shell speaks for itself.
  */
-function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string, frame: ExecContext<W>): Task<number, W> {
+function* ownCommand<W>(
+  own: ShellCommand,
+  args: readonly string[],
+  name: string,
+  frame: ExecContext<W>,
+): Task<number, W> {
   try {
     return yield* own(frame, args, name);
   } catch (error) {
@@ -161,7 +219,11 @@ function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string
       yield* print(frame, error.message);
       return 0;
     }
-    if (!(error instanceof CommandError) || !Object.hasOwn(TOOLS, name) || !error.message.startsWith(`${name}: `))
+    if (
+      !(error instanceof CommandError) ||
+      !Object.hasOwn(TOOLS, name) ||
+      !error.message.startsWith(`${name}: `)
+    )
       return yield* afterProblem(error, frame);
     yield* printError(frame, `${error.message}\n`);
     return error.code;
@@ -172,16 +234,30 @@ function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string
 function* nameOf<W>(word: string, frame: ExecContext<W>): Task<string | undefined, W> {
   const bare = word.replace(/\.exe$/, '');
   if (!word.includes('/')) return bare;
-  const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(word, frame.state.cwd) });
+  const answer = yield* frame.state.shared.host.file({
+    type: 'list',
+    path: resolvePath(word, frame.state.cwd),
+  });
   if (answer.type === 'names') return undefined;
   return bare.slice(bare.lastIndexOf('/') + 1);
 }
 
 /** `./start.sh`. */
-function* runFile<W>(word: string, args: readonly string[], frame: ExecContext<W>, env: Readonly<Record<string, string>>): Task<number, W> {
-  const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(word, frame.state.cwd) });
+function* runFile<W>(
+  word: string,
+  args: readonly string[],
+  frame: ExecContext<W>,
+  env: Readonly<Record<string, string>>,
+): Task<number, W> {
+  const answer = yield* frame.state.shared.host.file({
+    type: 'read',
+    path: resolvePath(word, frame.state.cwd),
+  });
   if (answer.type !== 'data')
-    throw new CommandError(`${word}: ${answer.type === 'error' && answer.code === 'EISDIR' ? 'Is a directory' : 'cannot be run'}`, 126);
+    throw new CommandError(
+      `${word}: ${answer.type === 'error' && answer.code === 'EISDIR' ? 'Is a directory' : 'cannot be run'}`,
+      126,
+    );
   const state = childShell(frame.state);
   state.args = args;
   state.name = word;
@@ -189,14 +265,23 @@ function* runFile<W>(word: string, args: readonly string[], frame: ExecContext<W
   for (const [key, value] of Object.entries(env)) setVariable(state, key, value, true);
   const own = { ...frame, state };
   const text = textOfBytes(answer.data);
-  const [, program = 'sh', options = ''] = /^#! *(?:\S*\/env +(?:-S +)?)?(\S+)(.*)/.exec(text) ?? [];
+  const [, program = 'sh', options = ''] =
+    /^#! *(?:\S*\/env +(?:-S +)?)?(\S+)(.*)/.exec(text) ?? [];
   const words = options.match(/\S+/g) ?? [];
   if (!program.endsWith('sh')) return yield* frame.command([program, ...words, word, ...args], own);
-  yield* setOptions(own, [...words.filter((option) => !/^(?:-l?|--\w*)$/.test(option)), '--', ...args], 'set');
+  yield* setOptions(
+    own,
+    [...words.filter((option) => !/^(?:-l?|--\w*)$/.test(option)), '--', ...args],
+    'set',
+  );
   return yield* runScript(own, text, word);
 }
 
-function* withVariables<T, W>(frame: ExecContext<W>, env: Readonly<Record<string, string>>, run: () => Task<T, W>): Task<T, W> {
+function* withVariables<T, W>(
+  frame: ExecContext<W>,
+  env: Readonly<Record<string, string>>,
+  run: () => Task<T, W>,
+): Task<T, W> {
   const before = Object.keys(env).map((name) => [name, frame.state.variables.get(name)] as const);
   for (const [name, value] of Object.entries(env)) setVariable(frame.state, name, value, true);
   try {
@@ -218,15 +303,24 @@ function* runProgram<W>(
   const { state } = frame;
   const { host } = state.shared;
   if (!host.programs.includes(name)) {
-    const folders = state.shared.isOfFirstRelease === true ? [] : (env['PATH'] ?? variable(state, 'PATH') ?? '').split(':');
+    const folders =
+      state.shared.isOfFirstRelease === true
+        ? []
+        : (env['PATH'] ?? variable(state, 'PATH') ?? '').split(':');
     for (const folder of folders) {
       const path = resolvePath(`${folder || '.'}/${name}`, state.cwd);
-      if ((yield* host.file({ type: 'list', path })).type === 'names') return yield* runFile(path, args, frame, env);
+      if ((yield* host.file({ type: 'list', path })).type === 'names')
+        return yield* runFile(path, args, frame, env);
     }
     yield* printError(frame, `${name}: command not found (\`help\` lists what there is)\n`);
     return NOT_FOUND;
   }
-  const command = { argv: [name, ...args], env: environment(state, env), streams: frame.streams, node: state.node };
+  const command = {
+    argv: [name, ...args],
+    env: environment(state, env),
+    streams: frame.streams,
+    node: state.node,
+  };
   const code = yield* host.run(command, state.group);
   if (state.group.interrupted !== undefined) throw new Interrupted(state.group.interrupted, code);
   return code;

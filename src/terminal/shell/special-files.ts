@@ -8,7 +8,10 @@ import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 
 /** What is read there; undefined for a path of the machine's files. A substitution can be read once. */
-export function specialFile<W>(name: string, { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>): Pipe | undefined {
+export function specialFile<W>(
+  name: string,
+  { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>,
+): Pipe | undefined {
   if (name === '/dev/null') return Pipe.of(EMPTY_BYTES);
   if (name === '/dev/stdin' || name === '/dev/tty' || name === '/dev/fd/0') return streams.stdin;
   if (isDevice(name)) return openDevice(name, state);
@@ -18,9 +21,21 @@ export function specialFile<W>(name: string, { state, streams }: Pick<ExecContex
 }
 
 /** Whether somebody listens at a port: whatever it answers to a request will do. */
-export function* isListening<W>(frame: ExecContext<W>, host: string, port: string): Task<boolean, W> {
-  const silent = { stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: { type: 'nothing' }, stderr: { type: 'nothing' } } as const;
-  const code = yield* frame.command(['curl', '-s', '-m', '2', `http://${host}:${port}/`], { ...frame, streams: silent });
+export function* isListening<W>(
+  frame: ExecContext<W>,
+  host: string,
+  port: string,
+): Task<boolean, W> {
+  const silent = {
+    stdin: Pipe.of(EMPTY_BYTES),
+    typed: false,
+    stdout: { type: 'nothing' },
+    stderr: { type: 'nothing' },
+  } as const;
+  const code = yield* frame.command(['curl', '-s', '-m', '2', `http://${host}:${port}/`], {
+    ...frame,
+    streams: silent,
+  });
   return ![REFUSED, UNKNOWN_HOST, SILENT].includes(code);
 }
 
@@ -34,6 +49,7 @@ const [REFUSED, UNKNOWN_HOST, SILENT] = [7, 6, 28];
 export function* connects<W>(frame: ExecContext<W>, name: string): Task<boolean, W> {
   const [, host, port] = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(name) ?? [];
   if (host === undefined || port === undefined) return false;
-  if (!(yield* isListening(frame, host, port))) throw new CommandError(`connect: Connection refused\nsh: ${name}: Connection refused`);
+  if (!(yield* isListening(frame, host, port)))
+    throw new CommandError(`connect: Connection refused\nsh: ${name}: Connection refused`);
   return true;
 }

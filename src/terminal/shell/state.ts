@@ -276,13 +276,23 @@ export function meant<W>(state: ShellState<W>, name: string): string {
 
 export function variable<W>(state: ShellState<W>, given: string): string | undefined {
   const name = meant(state, given);
-  return computed(state, name)?.[0]?.toString() ?? state.variables.get(name)?.value ?? state.arrays.get(name)?.items.get('0');
+  return (
+    computed(state, name)?.[0]?.toString() ??
+    state.variables.get(name)?.value ??
+    state.arrays.get(name)?.items.get('0')
+  );
 }
 
 /** The variables whose names begin so. */
-export const namesWith = <W>({ variables, arrays }: ShellState<W>, prefix: string): readonly string[] =>
+export const namesWith = <W>(
+  { variables, arrays }: ShellState<W>,
+  prefix: string,
+): readonly string[] =>
   [...variables.keys(), ...arrays.keys()]
-    .filter((name) => name.startsWith(prefix) && (arrays.has(name) || variables.get(name)?.value !== undefined))
+    .filter(
+      (name) =>
+        name.startsWith(prefix) && (arrays.has(name) || variables.get(name)?.value !== undefined),
+    )
     .sort();
 
 /** `local`: the name is the function's own until that returns, and has no value yet. */
@@ -292,7 +302,8 @@ export function makeLocal<W>({ locals, variables, arrays }: ShellState<W>, name:
   if (variables.get(name)?.fixed === true && !locals.some((each) => each.has(name)))
     throw new CommandError(`local: ${name}: readonly variable`);
   hidden.set(name, { variable: variables.get(name), array: arrays.get(name) });
-  if (variables.get(name)?.exported === true) variables.set(name, { value: undefined, exported: true });
+  if (variables.get(name)?.exported === true)
+    variables.set(name, { value: undefined, exported: true });
   else variables.delete(name);
   arrays.delete(name);
 }
@@ -317,7 +328,10 @@ export function arrayNamed<W>(state: ShellState<W>, given: string): ShellArray |
       own.map((item, i) => [String(i), String(item)]),
     );
   const plain = state.variables.get(name)?.value;
-  return state.arrays.get(name) ?? (plain === undefined ? undefined : new ShellArray(false, [['0', plain]]));
+  return (
+    state.arrays.get(name) ??
+    (plain === undefined ? undefined : new ShellArray(false, [['0', plain]]))
+  );
 }
 
 /**
@@ -338,7 +352,12 @@ export function putArray<W>(state: ShellState<W>, given: string, array: ShellArr
 }
 
 /** Of an array it is the first item. */
-export function setVariable<W>(state: ShellState<W>, given: string, value: string, exported?: boolean): void {
+export function setVariable<W>(
+  state: ShellState<W>,
+  given: string,
+  value: string,
+  exported?: boolean,
+): void {
   const name = meant(state, given);
   if (name === 'SECONDS') state.startedAt = state.shared.host.now() - (Number(value) || 0) * 1e6;
   if (state.arrays.has(name)) return ownArray(state, name).set('0', value);
@@ -346,15 +365,24 @@ export function setVariable<W>(state: ShellState<W>, given: string, value: strin
   if (old?.fixed === true) throw new CommandError(`${name}: readonly variable`);
   state.variables.set(name, {
     ...old,
-    value: (old?.letters === 'l' ? value.toLowerCase() : old?.letters === 'u' ? value.toUpperCase() : value).slice(0, VALUE_LENGTH_MAX),
+    value: (old?.letters === 'l'
+      ? value.toLowerCase()
+      : old?.letters === 'u'
+        ? value.toUpperCase()
+        : value
+    ).slice(0, VALUE_LENGTH_MAX),
     exported: exported ?? (old?.exported === true || state.options.has('a')),
   });
 }
 
 /** The environment of a program; `PWD` only where it is not the usual one. */
-export function environment<W>(state: ShellState<W>, more: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+export function environment<W>(
+  state: ShellState<W>,
+  more: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> {
   const env: Record<string, string> = {};
-  for (const [name, { value, exported }] of state.variables) if (exported && value !== undefined) env[name] = value;
+  for (const [name, { value, exported }] of state.variables)
+    if (exported && value !== undefined) env[name] = value;
   if (state.cwd === HOME) delete env['PWD'];
   else env['PWD'] = state.cwd;
   return { ...env, ...more };
@@ -362,7 +390,12 @@ export function environment<W>(state: ShellState<W>, more: Readonly<Record<strin
 
 /** The same with what a login exports, for tools that let a script look into it. */
 export const loginEnvironment = <W>(state: ShellState<W>): Readonly<Record<string, string>> =>
-  environment(state, Object.fromEntries(['HOME', 'PATH', 'PWD', 'USER'].map((name) => [name, variable(state, name) ?? ''])));
+  environment(
+    state,
+    Object.fromEntries(
+      ['HOME', 'PATH', 'PWD', 'USER'].map((name) => [name, variable(state, name) ?? '']),
+    ),
+  );
 
 /** How a shell ends that meets a name without a value: `sh -c` has a code of its own for it. */
 export const endingCode = <W>({ options }: ShellState<W>): number => (options.has('c') ? 127 : 1);

@@ -98,7 +98,10 @@ const NEWLINE = 10;
  * The next line without its newline, or what another byte ends; undefined at the end. What comes after it stays in the
  * pipe.
  */
-export function* readLine<W>(pipe: Pipe, end = NEWLINE): Task<{ readonly text: string; readonly complete: boolean } | undefined, W> {
+export function* readLine<W>(
+  pipe: Pipe,
+  end = NEWLINE,
+): Task<{ readonly text: string; readonly complete: boolean } | undefined, W> {
   let held: Bytes = EMPTY_BYTES;
   for (;;) {
     if (!pipe.isReadable) yield { type: 'readable', pipe };
@@ -109,6 +112,7 @@ export function* readLine<W>(pipe: Pipe, end = NEWLINE): Task<{ readonly text: s
       return { text: textOfBytes(concatBytes([held, data.subarray(0, cut)])), complete: true };
     }
     held = concatBytes([held, data]);
-    if (pipe.isAtEnd) return held.length === 0 ? undefined : { text: textOfBytes(held), complete: false };
+    if (pipe.isAtEnd)
+      return held.length === 0 ? undefined : { text: textOfBytes(held), complete: false };
   }
 }

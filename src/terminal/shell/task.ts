@@ -86,14 +86,25 @@ export class Scheduler<W> {
 
   /** Adds a task; it begins to run with the next {@link Scheduler.run}, or in the one under way. */
   spawn(task: Task<number, W>, group: TaskGroup): TaskHandle {
-    const handle: Running<W> = { task, group, done: false, code: 0, wait: undefined, answer: undefined, ticket: 0, isActive: false };
+    const handle: Running<W> = {
+      task,
+      group,
+      done: false,
+      code: 0,
+      wait: undefined,
+      answer: undefined,
+      ticket: 0,
+      isActive: false,
+    };
     this.#running.push(handle);
     return handle;
   }
 
   /** What the host has to answer. */
   waits(): readonly HostWait<W>[] {
-    return this.#running.flatMap((r) => (r.wait?.type === 'host' ? [{ ticket: r.ticket, wait: r.wait.wait }] : []));
+    return this.#running.flatMap((r) =>
+      r.wait?.type === 'host' ? [{ ticket: r.ticket, wait: r.wait.wait }] : [],
+    );
   }
 
   /**

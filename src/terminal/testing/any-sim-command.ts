@@ -10,7 +10,9 @@ const name = fc.oneof(
   fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,8}$/),
   fc.constantFrom('etcd-1', 'etcd-2', 'leader', 'followers', 'all', 'you'),
 );
-const nodes = fc.uniqueArray(name, { minLength: 1, maxLength: 3 }).map((list): readonly string[] => list);
+const nodes = fc
+  .uniqueArray(name, { minLength: 1, maxLength: 3 })
+  .map((list): readonly string[] => list);
 const text = fc.oneof(
   fc.string({ unit: 'binary', maxLength: 12 }),
   fc.string(),
@@ -36,11 +38,17 @@ const settings = optional({
   autoCompaction: fc.oneof(
     fc.constant({ mode: 'off' } as const),
     fc.record(
-      { mode: fc.constant('periodic' as const), retentionMicros: fc.integer({ min: 1000, max: 10 ** 10 }) },
+      {
+        mode: fc.constant('periodic' as const),
+        retentionMicros: fc.integer({ min: 1000, max: 10 ** 10 }),
+      },
       { noNullPrototype: true },
     ),
     fc.record(
-      { mode: fc.constant('revision' as const), retentionRevisions: fc.integer({ min: 1, max: 10 ** 9 }) },
+      {
+        mode: fc.constant('revision' as const),
+        retentionRevisions: fc.integer({ min: 1, max: 10 ** 9 }),
+      },
       { noNullPrototype: true },
     ),
   ),
@@ -59,11 +67,14 @@ const launch = fc
       dataDir: fc.constantFrom('/home/you/a b.etcd', 'x.etcd'),
       peerUrls: urls,
       listenPeerUrls: urls,
-      initialCluster: fc.uniqueArray(fc.record({ name, peerUrls: urls }, { noNullPrototype: true }), {
-        minLength: 1,
-        maxLength: 3,
-        selector: (member) => member.name,
-      }),
+      initialCluster: fc.uniqueArray(
+        fc.record({ name, peerUrls: urls }, { noNullPrototype: true }),
+        {
+          minLength: 1,
+          maxLength: 3,
+          selector: (member) => member.name,
+        },
+      ),
       initialClusterToken: fc.constantFrom('t', 'a token'),
       initialClusterState: fc.constantFrom('new' as const, 'existing' as const),
       forceNewCluster: fc.boolean(),
@@ -77,20 +88,32 @@ const launch = fc
     fc.option(settings, { nil: undefined }),
   )
   .map(([own, flags, more]): SimCommand => {
-    const all = { name: own, ...flags, ...(more === undefined || Object.keys(more).length === 0 ? {} : { settings: more }) };
+    const all = {
+      name: own,
+      ...flags,
+      ...(more === undefined || Object.keys(more).length === 0 ? {} : { settings: more }),
+    };
     return { type: 'launch', flags: all };
   });
 
-const onNodes = (type: 'crash' | 'restart' | 'freeze' | 'thaw' | 'wipe' | 'trim' | 'isolate' | 'timeout') =>
-  nodes.map((list): SimCommand => ({ type, nodes: list }));
+const onNodes = (
+  type: 'crash' | 'restart' | 'freeze' | 'thaw' | 'wipe' | 'trim' | 'isolate' | 'timeout',
+) => nodes.map((list): SimCommand => ({ type, nodes: list }));
 
 /**
  * Any world command within the limits of the schema; members and clients of some have the names and roles of those of a
  * run.
  */
 export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
-  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): SimCommand => ({ type: 'kill', nodes: list, powerLoss })),
-  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): SimCommand => ({ type: 'kill', nodes: list, powerLoss, at: 'walBeforeSync' })),
+  fc
+    .tuple(nodes, fc.boolean())
+    .map(([list, powerLoss]): SimCommand => ({ type: 'kill', nodes: list, powerLoss })),
+  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): SimCommand => ({
+    type: 'kill',
+    nodes: list,
+    powerLoss,
+    at: 'walBeforeSync',
+  })),
   nodes.map((list): SimCommand => ({ type: 'kill', nodes: list, powerLoss: false, term: true })),
   fc
     .constantFrom(
@@ -105,8 +128,12 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
     )
     .chain(onNodes),
   nodes.map((list): SimCommand => ({ type: 'timeout', nodes: list, stepDown: true })),
-  fc.tuple(nodes, fc.stringMatching(/^[^\0]{1,40}$/u)).map(([list, reason]): SimCommand => ({ type: 'crash', nodes: list, reason })),
-  fc.tuple(nodes, fc.constantFrom(...PROFILES)).map(([list, etcd]): SimCommand => ({ type: 'restart', nodes: list, etcd })),
+  fc
+    .tuple(nodes, fc.stringMatching(/^[^\0]{1,40}$/u))
+    .map(([list, reason]): SimCommand => ({ type: 'crash', nodes: list, reason })),
+  fc
+    .tuple(nodes, fc.constantFrom(...PROFILES))
+    .map(([list, etcd]): SimCommand => ({ type: 'restart', nodes: list, etcd })),
   launch,
   fc
     .tuple(name, fc.boolean(), heartbeatMicros, fc.integer({ min: 1, max: 100 }))
@@ -115,15 +142,18 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
       node,
       changes: { forceNewCluster, heartbeatMicros, maxTxnOps },
     })),
-  fc
-    .uniqueArray(name, { minLength: 1, maxLength: 5 })
-    .map((list): SimCommand => ({ type: 'partition', sides: list.length > 2 ? [list.slice(0, 2), list.slice(2)] : [list] })),
+  fc.uniqueArray(name, { minLength: 1, maxLength: 5 }).map((list): SimCommand => ({
+    type: 'partition',
+    sides: list.length > 2 ? [list.slice(0, 2), list.slice(2)] : [list],
+  })),
   fc.constant<SimCommand>({ type: 'heal' }),
   fc.constant<SimCommand>({ type: 'heal', all: true }),
   fc
     .tuple(nodes, fc.constantFrom('align' as const, 'spread' as const))
     .map(([list, mode]): SimCommand => ({ type: 'timers', nodes: list, mode })),
-  fc.constantFrom('none' as const, 'blind' as const).map((retry): SimCommand => ({ type: 'client', client: 'shop', retry })),
+  fc
+    .constantFrom('none' as const, 'blind' as const)
+    .map((retry): SimCommand => ({ type: 'client', client: 'shop', retry })),
   fc
     .tuple(nodes, fc.integer({ min: -1e12, max: 1e12 }))
     .map(([list, jumpMicros]): SimCommand => ({ type: 'clock', nodes: list, jumpMicros })),
@@ -131,11 +161,22 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
     .tuple(
       fc.uniqueArray(name, { minLength: 2, maxLength: 2 }),
       fc.boolean(),
-      optional({ cut: fc.boolean(), latency, loss: share, duplicate: share, reorder: share, bandwidth: fc.nat(1_000_000) }).filter(
-        (s) => Object.keys(s).length > 0,
-      ),
+      optional({
+        cut: fc.boolean(),
+        latency,
+        loss: share,
+        duplicate: share,
+        reorder: share,
+        bandwidth: fc.nat(1_000_000),
+      }).filter((s) => Object.keys(s).length > 0),
     )
-    .map(([[from = '', to = ''], both, link]): SimCommand => ({ type: 'link', from, to, both, settings: link as object })), // only fields with a value
+    .map(([[from = '', to = ''], both, link]): SimCommand => ({
+      type: 'link',
+      from,
+      to,
+      both,
+      settings: link as object,
+    })), // only fields with a value
   fc
     .tuple(
       nodes,
@@ -148,43 +189,79 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
         corrupt: fc.oneof(fc.nat(1_000_000), fc.constant('random' as const)),
         corruptFile: fc.constantFrom('wal', 'snap', 'wal/0000000000000000-0000000000000000.wal'),
       })
-        .map(({ corruptFile, ...rest }) => (rest.corrupt === undefined || corruptFile === undefined ? rest : { ...rest, corruptFile }))
+        .map(({ corruptFile, ...rest }) =>
+          rest.corrupt === undefined || corruptFile === undefined ? rest : { ...rest, corruptFile },
+        )
         .filter((s) => Object.keys(s).length > 0),
     )
     .map(([list, disk]): SimCommand => ({ type: 'disk', nodes: list, settings: disk as object })), // only fields with a value
-  fc.tuple(nodes, fc.integer({ min: 1, max: 9999 })).map(([list, rate]): SimCommand => ({ type: 'clock', nodes: list, rate: rate / 100 })),
+  fc
+    .tuple(nodes, fc.integer({ min: 1, max: 9999 }))
+    .map(([list, rate]): SimCommand => ({ type: 'clock', nodes: list, rate: rate / 100 })),
   fc
     .record(
       {
         process,
         client: name,
-        argv: fc.array(text, { maxLength: 4 }).map((words): readonly string[] => ['etcdctl', ...words]),
-        env: fc.dictionary(fc.stringMatching(/^[A-Z_]{1,6}$/), text, { maxKeys: 3, noNullPrototype: true }),
+        argv: fc
+          .array(text, { maxLength: 4 })
+          .map((words): readonly string[] => ['etcdctl', ...words]),
+        env: fc.dictionary(fc.stringMatching(/^[A-Z_]{1,6}$/), text, {
+          maxKeys: 3,
+          noNullPrototype: true,
+        }),
         stdin: fc.option(text, { nil: undefined }),
         columns: fc.nat(200),
       },
       { noNullPrototype: true },
     )
     .map((start): SimCommand => ({ type: 'start', ...start })),
-  fc.tuple(process, text, fc.boolean()).map(([to, data, end]): SimCommand => ({ type: 'stdin', process: to, data, end })),
+  fc
+    .tuple(process, text, fc.boolean())
+    .map(([to, data, end]): SimCommand => ({ type: 'stdin', process: to, data, end })),
   fc
     .tuple(process, fc.constantFrom('INT' as const, 'TERM' as const, 'KILL' as const))
     .map(([to, signal]): SimCommand => ({ type: 'signal', process: to, signal })),
   fc
     .tuple(
-      fc.constantFrom('write' as const, 'append' as const, 'remove' as const, 'mkdir' as const, 'rename' as const),
+      fc.constantFrom(
+        'write' as const,
+        'append' as const,
+        'remove' as const,
+        'mkdir' as const,
+        'rename' as const,
+      ),
       path,
       text,
       fc.boolean(),
     )
-    .map(([action, at, content, base64]): SimCommand => ({ type: 'file', path: at, text: content, base64, action })),
+    .map(([action, at, content, base64]): SimCommand => ({
+      type: 'file',
+      path: at,
+      text: content,
+      base64,
+      action,
+    })),
   fc
-    .tuple(fc.integer({ min: 1, max: 10 ** 9 }), fc.constantFrom('drop' as const, 'duplicate' as const, 'deliver' as const))
+    .tuple(
+      fc.integer({ min: 1, max: 10 ** 9 }),
+      fc.constantFrom('drop' as const, 'duplicate' as const, 'deliver' as const),
+    )
     .map(([event, action]): SimCommand => ({ type: 'message', event, action, delayMicros: 0 })),
   fc
     .tuple(fc.integer({ min: 1, max: 10 ** 9 }), micros)
-    .map(([event, delayMicros]): SimCommand => ({ type: 'message', event, action: 'delay', delayMicros })),
+    .map(([event, delayMicros]): SimCommand => ({
+      type: 'message',
+      event,
+      action: 'delay',
+      delayMicros,
+    })),
   fc
     .tuple(fc.integer({ min: 1, max: 10 ** 9 }), fc.constantFrom(...DECISIONS), fc.nat(10 ** 9))
-    .map(([event, does, index]): SimCommand => ({ type: 'decide', event, does, ...(takesIndex(does) ? { index } : {}) })),
+    .map(([event, does, index]): SimCommand => ({
+      type: 'decide',
+      event,
+      does,
+      ...(takesIndex(does) ? { index } : {}),
+    })),
 );

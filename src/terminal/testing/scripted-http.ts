@@ -12,7 +12,12 @@ export type OpenHttp = Extract<ProgramEffect, { readonly type: 'open-http' }>;
 export type Spawn = Extract<ProgramEffect, { readonly type: 'spawn' }>;
 
 export type HttpReply =
-  | { readonly type: 'response'; readonly status: number; readonly body: string; readonly headers?: readonly (readonly [string, string])[] }
+  | {
+      readonly type: 'response';
+      readonly status: number;
+      readonly body: string;
+      readonly headers?: readonly (readonly [string, string])[];
+    }
   | { readonly type: 'refused' }
   | { readonly type: 'broken' }
   | { readonly type: 'silence' };
@@ -35,11 +40,16 @@ export class ScriptedHttpRun {
     program: Program,
     argv: readonly string[],
     reply: (request: OpenHttp) => HttpReply,
-    options: { readonly env?: Readonly<Record<string, string>>; readonly stdin?: string; readonly columns?: number } = {},
+    options: {
+      readonly env?: Readonly<Record<string, string>>;
+      readonly stdin?: string;
+      readonly columns?: number;
+    } = {},
   ) {
     this.#program = program;
     this.#reply = reply;
-    if (options.stdin !== undefined) this.#queue.push({ type: 'stdin', data: utf8(options.stdin) }, { type: 'stdin-end' });
+    if (options.stdin !== undefined)
+      this.#queue.push({ type: 'stdin', data: utf8(options.stdin) }, { type: 'stdin-end' });
     const step = program.start({
       argv,
       env: options.env ?? {},
@@ -69,16 +79,25 @@ export class ScriptedHttpRun {
     this.requests.push(request);
     const reply = this.#reply(request);
     const { call } = request;
-    if (reply.type === 'refused' || reply.type === 'broken') this.#queue.push({ type: 'call', call, event: { type: reply.type } });
+    if (reply.type === 'refused' || reply.type === 'broken')
+      this.#queue.push({ type: 'call', call, event: { type: reply.type } });
     if (reply.type !== 'response') return;
     const { status, body, headers = [] } = reply;
     this.#queue.push({ type: 'call', call, event: { type: 'http-head', status, headers } });
-    this.#queue.push({ type: 'call', call, event: { type: 'http-body', body: utf8(body), last: true } });
+    this.#queue.push({
+      type: 'call',
+      call,
+      event: { type: 'http-body', body: utf8(body), last: true },
+    });
   }
 
   /** Delivers what is on its way. */
   settle(): this {
-    for (let next = this.#queue.shift(); next !== undefined && this.code === undefined; next = this.#queue.shift()) {
+    for (
+      let next = this.#queue.shift();
+      next !== undefined && this.code === undefined;
+      next = this.#queue.shift()
+    ) {
       const step = this.#program.step(this.#state, next, simTime(this.#now));
       this.#take(step.state, step.effects);
     }
@@ -94,7 +113,9 @@ export class ScriptedHttpRun {
   pass(micros: number): this {
     const until = this.#now + micros;
     for (;;) {
-      const due = [...this.#timers].filter(([, at]) => at <= until).toSorted((a, b) => a[1] - b[1])[0];
+      const due = [...this.#timers]
+        .filter(([, at]) => at <= until)
+        .toSorted((a, b) => a[1] - b[1])[0];
       if (due === undefined || this.code !== undefined) break;
       this.#timers.delete(due[0]);
       this.#now = due[1];

@@ -138,14 +138,21 @@ export class ScriptedRun {
             members: [{ id: '8e9e05c52164694d', peerUrls: request.peerUrls }],
             revision: 4,
           }
-        : { type: 'refused', message: `open ${request.snapshot}: no such file or directory`, isBegun: true };
+        : {
+            type: 'refused',
+            message: `open ${request.snapshot}: no such file or directory`,
+            isBegun: true,
+          };
     }
     const found = this.files.get(request.path);
     switch (request.type) {
       case 'write': {
         if (request.path.includes('/')) return fileFailure('ENOENT');
         if (this.full && request.data.length > 0) return fileFailure('ENOSPC');
-        this.files.set(request.path, request.append && found !== undefined ? concatBytes([found, request.data]) : request.data);
+        this.files.set(
+          request.path,
+          request.append && found !== undefined ? concatBytes([found, request.data]) : request.data,
+        );
         return { type: 'done' };
       }
       case 'rename':
@@ -173,12 +180,18 @@ export class ScriptedRun {
     if (to === undefined) return;
     const answer = this.#handler(to.endpoint, to.method, body);
     const stream = /Watch$|KeepAlive$|Snapshot$/.test(to.method);
-    if (answer.type === 'refuse') this.#queue.push({ type: 'call', call, event: { type: 'refused' } });
+    if (answer.type === 'refuse')
+      this.#queue.push({ type: 'call', call, event: { type: 'refused' } });
     if (answer.type === 'error')
-      this.#queue.push({ type: 'call', call, event: { type: 'end', code: answer.code, message: answer.message } });
+      this.#queue.push({
+        type: 'call',
+        call,
+        event: { type: 'end', code: answer.code, message: answer.message },
+      });
     if (answer.type === 'ok') {
       this.#queue.push({ type: 'call', call, event: { type: 'message', body: answer.body } });
-      if (!stream) this.#queue.push({ type: 'call', call, event: { type: 'end', code: 0, message: '' } });
+      if (!stream)
+        this.#queue.push({ type: 'call', call, event: { type: 'end', code: 0, message: '' } });
     }
   }
 
@@ -190,7 +203,8 @@ export class ScriptedRun {
 
   /** Delivers what is on its way. */
   settle(): this {
-    for (let next = this.#queue.shift(); next !== undefined; next = this.#queue.shift()) this.#step(next);
+    for (let next = this.#queue.shift(); next !== undefined; next = this.#queue.shift())
+      this.#step(next);
     return this;
   }
 
@@ -199,7 +213,9 @@ export class ScriptedRun {
     this.settle();
     const until = this.#now + micros;
     for (;;) {
-      const due = [...this.#timers].filter(([, at]) => at <= until).toSorted((a, b) => a[1] - b[1])[0];
+      const due = [...this.#timers]
+        .filter(([, at]) => at <= until)
+        .toSorted((a, b) => a[1] - b[1])[0];
       if (due === undefined || this.code !== undefined) break;
       this.#timers.delete(due[0]);
       this.#now = due[1];
@@ -241,7 +257,8 @@ export class ScriptedRun {
   /** The newest stream of a method ends with a status. */
   close(method: string, code = 0, message = ''): this {
     const call = [...this.#endpoints].findLast(([, to]) => to.method === method)?.[0];
-    if (call !== undefined) this.#step({ type: 'call', call, event: { type: 'end', code, message } });
+    if (call !== undefined)
+      this.#step({ type: 'call', call, event: { type: 'end', code, message } });
     return this.settle();
   }
 

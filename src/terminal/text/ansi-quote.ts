@@ -4,7 +4,9 @@ import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 /** What a quoted piece of a word stands for; `end` is the place after it. */
-export type Piece = { readonly type: 'piece'; readonly text: string; readonly end: number } | SyntaxProblem;
+export type Piece =
+  | { readonly type: 'piece'; readonly text: string; readonly end: number }
+  | SyntaxProblem;
 
 const NAMED: Readonly<Record<string, string>> = {
   n: '\n',
@@ -22,7 +24,8 @@ const NAMED: Readonly<Record<string, string>> = {
   '?': '?',
 };
 
-const ESCAPE = /\\(?:x([\da-fA-F]{1,2})|([0-7]{1,3})|(u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})|c(\\\\|[ -~])|[^])/g;
+const ESCAPE =
+  /\\(?:x([\da-fA-F]{1,2})|([0-7]{1,3})|(u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})|c(\\\\|[ -~])|[^])/g;
 const CODE_POINT_MAX = 0x10ffff;
 
 /** Decodes the text between the quotes. Unlike bash, this does not stop at a NUL. */
@@ -40,7 +43,8 @@ export function decodeAnsiQuoted(body: string): string {
     end = match.index + escape.length;
     if (hex !== undefined) bytes.push(parseInt(hex, 16));
     else if (octal !== undefined) bytes.push(parseInt(octal, 8) & 0xff);
-    else if (control !== undefined) bytes.push(control === '?' ? 0x7f : control.charCodeAt(0) & 0x1f);
+    else if (control !== undefined)
+      bytes.push(control === '?' ? 0x7f : control.charCodeAt(0) & 0x1f);
     else if (unicode === undefined) append(NAMED[escape.slice(1)] ?? escape);
     else {
       const code = parseInt(unicode.slice(1), 16);
@@ -54,6 +58,7 @@ export function decodeAnsiQuoted(body: string): string {
 /** Reads a quoted piece that starts with the `$` at `start`. */
 export function readAnsiQuoted(line: string, start: number): Piece {
   for (let at = start + 2; at < line.length; at += line[at] === '\\' ? 2 : 1)
-    if (line[at] === "'") return { type: 'piece', text: decodeAnsiQuoted(line.slice(start + 2, at)), end: at + 1 };
+    if (line[at] === "'")
+      return { type: 'piece', text: decodeAnsiQuoted(line.slice(start + 2, at)), end: at + 1 };
   return { type: 'error', message: "missing closing '", column: start + 1 };
 }

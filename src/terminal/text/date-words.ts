@@ -3,7 +3,15 @@
 import { daysUntil, MONTHS } from '#terminal/text/dates.ts';
 import { civilDate } from '#base/calendar.ts';
 
-const SPANS: Readonly<Record<string, number>> = { sec: 1, second: 1, min: 60, minute: 60, hour: 3600, day: 86_400, week: 604_800 };
+const SPANS: Readonly<Record<string, number>> = {
+  sec: 1,
+  second: 1,
+  min: 60,
+  minute: 60,
+  hour: 3600,
+  day: 86_400,
+  week: 604_800,
+};
 
 /** The same day and time of another month; a day that it lacks is one of the next. */
 function monthsLater(millis: number, months: number): number {
@@ -21,14 +29,31 @@ export function dateOf(given: string, now: number): number | undefined {
     /^(?:\w{3} )?(\w{3}) +(\d+) ([\d:]+) (?:UTC )?(\d{4})(?: GMT)?/,
     (all, name: string, day: string, time: string, year: string) => {
       const month = MONTHS.findIndex((one) => one.startsWith(name)) + 1;
-      return month === 0 ? all : `${year}-${String(month).padStart(2, '0')}-${day.padStart(2, '0')} ${time}`;
+      return month === 0
+        ? all
+        : `${year}-${String(month).padStart(2, '0')}-${day.padStart(2, '0')} ${time}`;
     },
   );
   if (/^@-?\d{1,11}(?:\.\d+)?$/.test(text)) return Math.floor(Number(text.slice(1)) * 1000);
-  const [whole = '', year, month, day, hour = '0', minute = '0', second = '0', zone = '+0', zoneMinutes = '0'] =
-    /^\s*(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d(?:\.\d{1,3})?)\d*)?)?(?:Z| ?UTC| ?([-+]\d\d):?(\d\d))?(?=\s|$)/.exec(text) ??
-    [];
-  const seconds = daysUntil(Number(year), Number(month), Number(day)) * 86_400 + Number(hour) * 3600 + Number(minute) * 60 + Number(second);
+  const [
+    whole = '',
+    year,
+    month,
+    day,
+    hour = '0',
+    minute = '0',
+    second = '0',
+    zone = '+0',
+    zoneMinutes = '0',
+  ] =
+    /^\s*(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d(?:\.\d{1,3})?)\d*)?)?(?:Z| ?UTC| ?([-+]\d\d):?(\d\d))?(?=\s|$)/.exec(
+      text,
+    ) ?? [];
+  const seconds =
+    daysUntil(Number(year), Number(month), Number(day)) * 86_400 +
+    Number(hour) * 3600 +
+    Number(minute) * 60 +
+    Number(second);
   if (Number(month) > 12 || Number(day) > 31 || Number(hour) > 23) return undefined;
   const ahead = Number(zone) * 3600 + Number(zone.charAt(0) + zoneMinutes) * 60;
   let millis = whole === '' ? now : Math.round((seconds - ahead) * 1000);
@@ -46,7 +71,8 @@ export function dateOf(given: string, now: number): number | undefined {
         const times = Number(count) * ((sign === '-') === (ago === undefined) ? -1 : 1);
         const span = Object.hasOwn(SPANS, unit) ? SPANS[unit] : undefined;
         if (span !== undefined) millis += times * span * 1000;
-        else if (unit === 'month' || unit === 'year') millis = monthsLater(millis, times * (unit === 'year' ? 12 : 1));
+        else if (unit === 'month' || unit === 'year')
+          millis = monthsLater(millis, times * (unit === 'year' ? 12 : 1));
         else return all;
         return '';
       },

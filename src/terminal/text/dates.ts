@@ -39,7 +39,9 @@ function civil(days: number): readonly [number, number, number] {
   const z = days + 719_468;
   const era = Math.floor(z / 146_097);
   const doe = z - era * 146_097;
-  const yoe = Math.floor((doe - Math.floor(doe / 1460) + Math.floor(doe / 36_524) - Math.floor(doe / 146_096)) / 365);
+  const yoe = Math.floor(
+    (doe - Math.floor(doe / 1460) + Math.floor(doe / 36_524) - Math.floor(doe / 146_096)) / 365,
+  );
   const doy = doe - (365 * yoe + Math.floor(yoe / 4) - Math.floor(yoe / 100));
   const mp = Math.floor((5 * doy + 2) / 153);
   const month = mp < 10 ? mp + 3 : mp - 9;
@@ -123,11 +125,14 @@ export function formatDate(millis: number, micros: number, format: string): stri
     t: () => '\t',
     '%': () => '%',
   };
-  return format.replace(/%(\d?)([-_0^]?)(:z|[A-Za-z%])/g, (all, digits: string, flag: string, name: string) => {
-    const value = Object.hasOwn(values, name) ? (values[name]?.() ?? all) : all;
-    if (name === 'N' && digits !== '') return value.slice(0, Number(digits));
-    if (flag === '^') return value.toUpperCase();
-    if (flag === '_') return value.replace(/^0+(?=.)/, '').padStart(value.length);
-    return flag === '-' ? value.replace(/^[0 ]+(?=.)/, '') : value;
-  });
+  return format.replace(
+    /%(\d?)([-_0^]?)(:z|[A-Za-z%])/g,
+    (all, digits: string, flag: string, name: string) => {
+      const value = Object.hasOwn(values, name) ? (values[name]?.() ?? all) : all;
+      if (name === 'N' && digits !== '') return value.slice(0, Number(digits));
+      if (flag === '^') return value.toUpperCase();
+      if (flag === '_') return value.replace(/^0+(?=.)/, '').padStart(value.length);
+      return flag === '-' ? value.replace(/^[0 ]+(?=.)/, '') : value;
+    },
+  );
 }

@@ -25,18 +25,29 @@ test('what is printed is read back', () => {
 });
 test("errors are Go's", () => {
   expect(parseDuration('abc')).toEqual({ type: 'error', message: 'time: invalid duration "abc"' });
-  expect(parseDuration('5')).toEqual({ type: 'error', message: 'time: missing unit in duration "5"' });
-  expect(parseDuration('5x')).toEqual({ type: 'error', message: 'time: unknown unit "x" in duration "5x"' });
+  expect(parseDuration('5')).toEqual({
+    type: 'error',
+    message: 'time: missing unit in duration "5"',
+  });
+  expect(parseDuration('5x')).toEqual({
+    type: 'error',
+    message: 'time: unknown unit "x" in duration "5x"',
+  });
   expect(parseDuration('')).toEqual({ type: 'error', message: 'time: invalid duration ""' });
   expect(parseDuration('1.5h.5s')).toEqual({ type: 'ok', nanos: 5400.5e9 });
   expect(parseDuration('0')).toEqual({ type: 'ok', nanos: 0 });
 });
 test('times of the world have units and are whole microseconds', () => {
   expect(parseMicros('1500ms')).toEqual({ type: 'ok', micros: 1_500_000 });
-  expect(parseMicros('15')).toMatchObject({ message: 'bad time "15": a time needs a unit, such as 15ms or 15s' });
+  expect(parseMicros('15')).toMatchObject({
+    message: 'bad time "15": a time needs a unit, such as 15ms or 15s',
+  });
   expect(parseMicros('-1s').type).toBe('error');
   expect(parseMicros('1ns').type).toBe('error');
-  expect(parseLatency('2ms..8ms')).toEqual({ type: 'ok', range: { minMicros: 2000, maxMicros: 8000 } });
+  expect(parseLatency('2ms..8ms')).toEqual({
+    type: 'ok',
+    range: { minMicros: 2000, maxMicros: 8000 },
+  });
   expect(parseLatency('5ms')).toEqual({ type: 'ok', range: { minMicros: 5000, maxMicros: 5000 } });
   expect(parseLatency('8ms..2ms').type).toBe('error');
   expect(parseLatency('1ms..2ms..3ms').type).toBe('error');

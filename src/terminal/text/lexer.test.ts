@@ -65,7 +65,13 @@ describe('lexer', () => {
     expect(texts(`get "a|b" 'c>d'`)).toEqual(['get', 'a|b', 'c>d']);
   });
   test('variables expand outside single quotes, unset ones to nothing', () => {
-    expect(texts('--endpoints=$E "$E/${E}x" \'$E\' $NONE $', { E: 'h:1' })).toEqual(['--endpoints=h:1', 'h:1/h:1x', '$E', '', '$']);
+    expect(texts('--endpoints=$E "$E/${E}x" \'$E\' $NONE $', { E: 'h:1' })).toEqual([
+      '--endpoints=h:1',
+      'h:1/h:1x',
+      '$E',
+      '',
+      '$',
+    ]);
     expect(texts('$E')).toEqual(['$E']);
   });
   test('errors carry a column', () => {
@@ -86,14 +92,20 @@ describe('scenario lines', () => {
       atMicros: 1_500_000,
       body: { type: 'command', name: 'w1', line: 'at etcd-2: etcdctl watch k' },
     });
-    expect(parseScenarioLine('@2s play kill leader')).toMatchObject({ atMicros: 2_000_000, body: { line: 'play kill leader' } });
+    expect(parseScenarioLine('@2s play kill leader')).toMatchObject({
+      atMicros: 2_000_000,
+      body: { line: 'play kill leader' },
+    });
     expect(parseScenarioLine('@1500 play heal')).toMatchObject({ type: 'error', column: 1 });
     expect(body('expect   OK  ')).toEqual({ type: 'expect', text: 'OK' });
     expect(body('expect-exit 128')).toEqual({ type: 'expect-exit', code: 128 });
     expect(body('wait w1')).toEqual({ type: 'wait', name: 'w1' });
     expect(body('signal w1 INT')).toEqual({ type: 'signal', name: 'w1', signal: 'INT' });
     expect(body('signal w1 HUP')).toMatchObject({ type: 'error' });
-    expect(body('< get k # not a comment ')).toEqual({ type: 'input', data: 'get k # not a comment \n' });
+    expect(body('< get k # not a comment ')).toEqual({
+      type: 'input',
+      data: 'get k # not a comment \n',
+    });
     expect(body('<')).toEqual({ type: 'input', data: '\n' });
     expect(body('# comment')).toEqual({ type: 'blank' });
     expect(body('&w1')).toMatchObject({ type: 'error' });

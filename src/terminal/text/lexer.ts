@@ -37,7 +37,11 @@ export const LINE_LENGTH_MAX = 1 << 25;
 /** Cuts a line into words and operators. @param lookup variables, when `$NAME` and `${NAME}` are to be expanded */
 export function lex(line: string, lookup?: VariableLookup): LexResult {
   if (line.length > LINE_LENGTH_MAX)
-    return { type: 'error', message: `line longer than ${LINE_LENGTH_MAX} characters`, column: LINE_LENGTH_MAX };
+    return {
+      type: 'error',
+      message: `line longer than ${LINE_LENGTH_MAX} characters`,
+      column: LINE_LENGTH_MAX,
+    };
   const tokens: Token[] = [];
   let at = 0;
   while (at < line.length) {
@@ -121,10 +125,17 @@ function readDoubleQuoted(line: string, start: number, lookup: VariableLookup | 
 }
 
 function readVariable(line: string, start: number, lookup: VariableLookup): Piece {
-  const match = /^\$(?:([A-Za-z_][A-Za-z0-9_]*)|\{([A-Za-z_][A-Za-z0-9_]*)\})/.exec(line.slice(start));
+  const match = /^\$(?:([A-Za-z_][A-Za-z0-9_]*)|\{([A-Za-z_][A-Za-z0-9_]*)\})/.exec(
+    line.slice(start),
+  );
   if (match === null) {
-    if (line.startsWith('$(', start)) return { type: 'error', message: '$(…) is not supported', column: start + 1 };
+    if (line.startsWith('$(', start))
+      return { type: 'error', message: '$(…) is not supported', column: start + 1 };
     return { type: 'piece', text: '$', end: start + 1 };
   }
-  return { type: 'piece', text: lookup(match[1] ?? match[2] ?? '') ?? '', end: start + match[0].length };
+  return {
+    type: 'piece',
+    text: lookup(match[1] ?? match[2] ?? '') ?? '',
+    end: start + match[0].length,
+  };
 }

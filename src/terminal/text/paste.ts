@@ -4,9 +4,11 @@
  */
 
 /** A prompt: `$ `, `% `, `user@host:~$ `, `[root@host dir]# `, `PS C:\> `, after an arrow `→ client `. */
-const PROMPT = /^\s*(?:>\s+)?(?:(?:\[[^\]\n]{1,60}\]|[\w.-]+@[\w.-]+:[^\s$#]{0,80})[$#]\s?|PS [^>\n]{0,80}>\s?|[$%❯➜]\s+|→\s+\S+\s+)/;
+const PROMPT =
+  /^\s*(?:>\s+)?(?:(?:\[[^\]\n]{1,60}\]|[\w.-]+@[\w.-]+:[^\s$#]{0,80})[$#]\s?|PS [^>\n]{0,80}>\s?|[$%❯➜]\s+|→\s+\S+\s+)/;
 /** `# etcdctl …`: a root prompt before a command, not a comment. */
-const ROOT = /^\s*#\s+(?=(?:sudo\s+)?(?:\.?\/\S*\/?)?(?:etcd|etcdctl|etcdutl|curl|http|docker|export|systemctl|nohup|wget|tar)(?:\s|$))/;
+const ROOT =
+  /^\s*#\s+(?=(?:sudo\s+)?(?:\.?\/\S*\/?)?(?:etcd|etcdctl|etcdutl|curl|http|docker|export|systemctl|nohup|wget|tar)(?:\s|$))/;
 /** What follows a single number for it to be a line's: `2  git clone …`. */
 const COMMAND = new RegExp(
   `${PROMPT.source}|^(?:sudo |\\.?/)?(?:etcd|etcdctl|etcdutl|curl|http|docker|export|nohup|wget|tar|git|cd|chmod|mkdir|echo|cat|\\./\\S+)(?:\\s|$)`,
@@ -37,7 +39,8 @@ function straighten(text: string): string {
     .replace(/(^|\s)[–—](?=[a-zA-Z])/g, '$1--');
 }
 
-const withoutFences = (lines: readonly string[]): readonly string[] => lines.filter((line) => !/^\s*```\w*\s*$/.test(line));
+const withoutFences = (lines: readonly string[]): readonly string[] =>
+  lines.filter((line) => !/^\s*```\w*\s*$/.test(line));
 
 /** Numbers in front of every line, one more each time; a line without one goes on with the one before it. */
 function withoutNumbers(lines: readonly string[]): readonly string[] {
@@ -51,7 +54,12 @@ function withoutNumbers(lines: readonly string[]): readonly string[] {
   }
   const first = lines.find((line) => line.trim() !== '') ?? '';
   const filled = lines.filter((line) => line.trim() !== '').length;
-  if (!NUMBERED.test(first) || (counted < 2 && !COMMAND.test(first.replace(NUMBERED, ''))) || counted * 2 < filled) return lines;
+  if (
+    !NUMBERED.test(first) ||
+    (counted < 2 && !COMMAND.test(first.replace(NUMBERED, ''))) ||
+    counted * 2 < filled
+  )
+    return lines;
   return lines.map((line) => line.replace(NUMBERED, ''));
 }
 

@@ -117,7 +117,8 @@ function pageOf(playground: Playground, ask: AskCluster) {
     async (query) => (await ask(query)) as LineAnswer, // the server is of the same build; so below
     (events) => {
       const { frame } = playground.store.getState();
-      if (frame !== undefined) playground.actions.receive(updateOf({ ...frame, now: now() }, events));
+      if (frame !== undefined)
+        playground.actions.receive(updateOf({ ...frame, now: now() }, events));
     },
   );
   let seen: RealCluster | undefined;
@@ -129,7 +130,8 @@ function pageOf(playground: Playground, ask: AskCluster) {
   };
   const copy = async (query: CopyQuery): Promise<CopyAnswer> => (await ask(query)) as CopyAnswer; // as above
   const askData = async (query: DataQuery): Promise<DataAnswer> => (await ask(query)) as DataAnswer; // as above
-  const sourceOf = (mayWrite: boolean): DataSource => realSource(askData, mayWrite, () => seen, now);
+  const sourceOf = (mayWrite: boolean): DataSource =>
+    realSource(askData, mayWrite, () => seen, now);
   return { lines, look, copy, sourceOf };
 }
 
@@ -139,7 +141,10 @@ export function showAttached(element: HTMLElement, secret: string): void {
   const home = new URL(location.href);
   home.searchParams.delete('attached');
   openRealPage(element).show(async (query) => {
-    const response = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(secret)}`, { method: 'POST', body: textWithBytes(query) });
+    const response = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(secret)}`, {
+      method: 'POST',
+      body: textWithBytes(query),
+    });
     const text = await response.text();
     if (!response.ok) throw new Error(text);
     return readWithBytes(text);

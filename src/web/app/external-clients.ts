@@ -10,7 +10,11 @@ const REPLACED = 4001;
 const AGAIN_MILLIS = 2000;
 
 /** @returns whether a server is connected just now */
-export function carryClients(controller: ExternalControls, secret: string, clientPort: number | undefined): () => boolean {
+export function carryClients(
+  controller: ExternalControls,
+  secret: string,
+  clientPort: number | undefined,
+): () => boolean {
   const address = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/clients?secret=${encodeURIComponent(secret)}`;
   let isOpen = false;
   const dial = (): void => {

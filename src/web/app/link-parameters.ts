@@ -4,12 +4,17 @@ import type { BadParameter } from '#web/store/state.ts';
 
 const KNOWN = new Set(['lesson', 'beat', 'embed', 'scope', 'clients', 'client-port', 'attached']);
 /** Added by chat programs, mail programs and search engines. */
-const TRACKING = /^(?:utm_.*|_.*|mc_.*|.*clid|ref|ref_src|source|from|spm|trk|si|igshid|isappinstalled)$/;
+const TRACKING =
+  /^(?:utm_.*|_.*|mc_.*|.*clid|ref|ref_src|source|from|spm|trk|si|igshid|isappinstalled)$/;
 /** As in the options of a run. */
 const CLIENT_PORT_MAX = 64_000;
 
 /** Returns the value of a parameter if it is a whole number from 1 to `max`. */
-export function numberParameter(parameters: URLSearchParams, name: string, max = Infinity): number | undefined {
+export function numberParameter(
+  parameters: URLSearchParams,
+  name: string,
+  max = Infinity,
+): number | undefined {
   const text = parameters.get(name) ?? '';
   return /^0*[1-9]\d{0,8}$/.test(text) && Number(text) <= max ? Number(text) : undefined;
 }
@@ -18,13 +23,20 @@ export const clientPortOf = (parameters: URLSearchParams): number | undefined =>
   numberParameter(parameters, 'client-port', CLIENT_PORT_MAX);
 
 /** Returns the first parameter that cannot be used. A lesson and its step are checked when it is loaded. */
-export function findBadParameter({ search, hash }: Pick<Location, 'search' | 'hash'>): BadParameter | undefined {
+export function findBadParameter({
+  search,
+  hash,
+}: Pick<Location, 'search' | 'hash'>): BadParameter | undefined {
   const parameters = new URLSearchParams(search);
   for (const [name, value] of parameters) {
     if (!KNOWN.has(name) && !TRACKING.test(name)) return { name, value, problem: 'unknown' };
-    if (name === 'beat' && (!parameters.has('lesson') || numberParameter(parameters, name) === undefined))
+    if (
+      name === 'beat' &&
+      (!parameters.has('lesson') || numberParameter(parameters, name) === undefined)
+    )
       return { name, value, problem: 'step' };
-    if (name === 'client-port' && clientPortOf(parameters) === undefined) return { name, value, problem: 'port' };
+    if (name === 'client-port' && clientPortOf(parameters) === undefined)
+      return { name, value, problem: 'port' };
   }
   // The other parts of a fragment only describe its run.
   const fragment = new URLSearchParams(hash.slice(1));

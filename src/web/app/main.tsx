@@ -25,7 +25,9 @@ function endWhileKept(end: () => void): void {
 
 /** There is no store yet, so the language is read here. */
 function showLoadFailure(root: HTMLElement): void {
-  const words = wordsOf(readPreferences(localPreferences()).language ?? languageFor(navigator.languages)).failedPart;
+  const words = wordsOf(
+    readPreferences(localPreferences()).language ?? languageFor(navigator.languages),
+  ).failedPart;
   document.documentElement.dataset['theme'] = DARK_SYSTEM.matches ? 'dark' : 'light';
   createRoot(root).render(<FailureMessage words={words} />);
 }

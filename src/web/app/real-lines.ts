@@ -23,7 +23,10 @@ export class RealLines implements PendingConfirmations {
   #waiting: readonly Waiting[] = [];
 
   /** @param tell hears what a line prints, and how it ends */
-  constructor(ask: (query: LineQuery) => Promise<LineAnswer>, tell: (events: readonly TerminalEvent[]) => void) {
+  constructor(
+    ask: (query: LineQuery) => Promise<LineAnswer>,
+    tell: (events: readonly TerminalEvent[]) => void,
+  ) {
     this.#ask = ask;
     this.#tell = tell;
   }
@@ -45,10 +48,16 @@ export class RealLines implements PendingConfirmations {
     try {
       let answer = await this.#ask({ type: 'line', line, agreed: false });
       if (answer.changes) {
-        const agreed = await new Promise<boolean>((resolve) => this.#wait([...this.#waiting, { line, answer: resolve }]));
-        answer = agreed ? await this.#ask({ type: 'line', line, agreed }) : { printed: [], code: NOT_SENT, changes: false };
+        const agreed = await new Promise<boolean>((resolve) =>
+          this.#wait([...this.#waiting, { line, answer: resolve }]),
+        );
+        answer = agreed
+          ? await this.#ask({ type: 'line', line, agreed })
+          : { printed: [], code: NOT_SENT, changes: false };
       }
-      const output = answer.printed.map((printed) => ({ type: 'output', terminal, ...printed }) as const);
+      const output = answer.printed.map(
+        (printed) => ({ type: 'output', terminal, ...printed }) as const,
+      );
       this.#tell([...output, { type: 'exit', terminal, code: answer.code }]);
     } catch (error) {
       const text = error instanceof Error ? error.message : String(error);

@@ -20,11 +20,19 @@ const page = openRealPage(element);
 
 const attach = async ({ endpoints, user, password }: AttachQuery): Promise<AttachAnswer> => {
   try {
-    const reader = new RealClusterReader(readEndpoints(endpoints), askDirectly, user === '' ? undefined : { name: user, password });
+    const reader = new RealClusterReader(
+      readEndpoints(endpoints),
+      askDirectly,
+      user === '' ? undefined : { name: user, password },
+    );
     page.show((query) => answerAbout(reader, query as Question), HOME); // of the views, only those are open whose questions are answered
     return { type: 'ok', secret: '' };
   } catch (error) {
-    return { type: 'error', problem: 'address', detail: error instanceof Error ? error.message : String(error) };
+    return {
+      type: 'error',
+      problem: 'address',
+      detail: error instanceof Error ? error.message : String(error),
+    };
   }
 };
 

@@ -13,12 +13,15 @@ import type { Playground } from '#web/store/playground.ts';
 const REST_MILLIS = 400;
 const REST_TIMES = 20;
 
-const sleep = (millis: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, millis));
+const sleep = (millis: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, millis));
 
 /** What was kept here; undefined if this entry has nothing. */
 export function runOfTab(): string | undefined {
   const kept: unknown = history.state;
-  return typeof kept === 'object' && kept !== null && 'run' in kept && typeof kept.run === 'string' ? kept.run : undefined;
+  return typeof kept === 'object' && kept !== null && 'run' in kept && typeof kept.run === 'string'
+    ? kept.run
+    : undefined;
 }
 
 function write(run: string | undefined): void {
@@ -51,16 +54,25 @@ export function keepRunInTab({ store, actions }: Playground, ended: AbortSignal)
       const begun = performance.now();
       await keep();
       const turned = new Promise<void>((resolve) => (wake = resolve));
-      await Promise.race([sleep(Math.max(REST_MILLIS, REST_TIMES * (performance.now() - begun))), turned]);
+      await Promise.race([
+        sleep(Math.max(REST_MILLIS, REST_TIMES * (performance.now() - begun))),
+        turned,
+      ]);
     }
     isWriting = false;
   };
   store.subscribe((state, before) => {
     if (!state.given && !before.given) return;
-    if (state.frame === before.frame && state.bookmarks === before.bookmarks && state.preferences === before.preferences) return;
+    if (
+      state.frame === before.frame &&
+      state.bookmarks === before.bookmarks &&
+      state.preferences === before.preferences
+    )
+      return;
     isStale = true;
     // Whoever stops time and reloads finds it stopped.
-    if (state.frame?.playing !== before.frame?.playing || state.bookmarks !== before.bookmarks) wake();
+    if (state.frame?.playing !== before.frame?.playing || state.bookmarks !== before.bookmarks)
+      wake();
     if (!isWriting) void follow();
   });
 }

@@ -26,7 +26,11 @@ interface Stored extends Sample {
 }
 
 interface Samples extends DBSchema {
-  readonly samples: { readonly key: [string, number]; readonly value: Stored; readonly indexes: { readonly at: number } };
+  readonly samples: {
+    readonly key: [string, number];
+    readonly value: Stored;
+    readonly indexes: { readonly at: number };
+  };
 }
 
 /** Returns the samples of an earlier release; undefined if there is no such database or it belongs to another site. */
@@ -35,7 +39,9 @@ async function readOldSamples(): Promise<readonly Stored[] | undefined> {
   if (!(await indexedDB.databases()).some(({ name }) => name === OLD_NAME)) return undefined;
   const old = await openDB<Samples>(OLD_NAME);
   try {
-    const isOurs = Array.from(old.objectStoreNames).join() === STORE && String(old.transaction(STORE).store.keyPath) === 'addresses,at';
+    const isOurs =
+      Array.from(old.objectStoreNames).join() === STORE &&
+      String(old.transaction(STORE).store.keyPath) === 'addresses,at';
     return isOurs ? await old.getAll(STORE) : undefined;
   } finally {
     old.close();
@@ -74,12 +80,16 @@ const addressesOf = ({ endpoints }: RealCluster): string =>
     .toSorted()
     .join();
 
-const samplesOf = (addresses: string): IDBKeyRange => IDBKeyRange.bound([addresses, 0], [addresses, Infinity]);
+const samplesOf = (addresses: string): IDBKeyRange =>
+  IDBKeyRange.bound([addresses, 0], [addresses, Infinity]);
 
 /** Where the browser refuses, there is nothing from before, and nothing is kept. */
 export function keptSamples(): SampleStore {
   let database: Promise<IDBPDatabase<Samples>> | undefined;
-  const inDatabase = async <T>(work: (opened: IDBPDatabase<Samples>) => Promise<T>, otherwise: T): Promise<T> => {
+  const inDatabase = async <T>(
+    work: (opened: IDBPDatabase<Samples>) => Promise<T>,
+    otherwise: T,
+  ): Promise<T> => {
     try {
       return await work(await (database ??= open()));
     } catch {
@@ -91,7 +101,9 @@ export function keptSamples(): SampleStore {
       inDatabase(async (opened) => {
         const { store, done } = opened.transaction(STORE, 'readwrite');
         for (
-          let old = await store.index('at').openCursor(IDBKeyRange.upperBound(Date.now() - OLD_MILLIS));
+          let old = await store
+            .index('at')
+            .openCursor(IDBKeyRange.upperBound(Date.now() - OLD_MILLIS));
           old !== null;
           old = await old.continue()
         )
@@ -105,7 +117,8 @@ export function keptSamples(): SampleStore {
         const { store, done } = opened.transaction(STORE, 'readwrite', { durability: 'relaxed' });
         const addresses = addressesOf(sample.cluster);
         await store.put({ ...sample, addresses });
-        if ((await store.count(samplesOf(addresses))) > SAMPLES_MAX) await (await store.openCursor(samplesOf(addresses)))?.delete();
+        if ((await store.count(samplesOf(addresses))) > SAMPLES_MAX)
+          await (await store.openCursor(samplesOf(addresses)))?.delete();
         await done;
       }, undefined),
   };

@@ -110,7 +110,9 @@ export function showPlayground(place: HTMLElement): void {
   playground.actions.open({ fragment, scope, forgets: embedded });
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
-  motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), { signal });
+  motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), {
+    signal,
+  });
   playground.actions.setBadParameter(findBadParameter(location));
   followLessonAddress(playground);
   const hasClients = secret === null ? () => false : carryClients(controller, secret, clientPort);
@@ -119,7 +121,8 @@ export function showPlayground(place: HTMLElement): void {
   if (document.documentElement.dataset['update'] === 'ready') update();
   window.addEventListener('site-update', update, { signal });
   // Programs outside talk to the cluster from another window.
-  const tellVisible = (): void => playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
+  const tellVisible = (): void =>
+    playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
   document.addEventListener('visibilitychange', tellVisible, { signal });
   const openLink = (): void => {
     const { phase, updateReady, loadFailed } = playground.store.getState();

@@ -10,7 +10,8 @@ async function deleteCaches(): Promise<void> {
   for (const name of await caches.keys()) {
     if (!name.startsWith('etcd-playground-')) continue;
     const cache = await caches.open(name);
-    if ((await cache.match('./offline.js')) !== undefined || (await cache.keys()).length === 0) await caches.delete(name);
+    if ((await cache.match('./offline.js')) !== undefined || (await cache.keys()).length === 0)
+      await caches.delete(name);
   }
 }
 

@@ -10,7 +10,9 @@ import type { SafetyProperty } from '#protocol/safety.ts';
 export interface ClusterSummary {
   readonly headline: Headline;
   /** What must hold and was broken first, and when (virtual µs); how many other properties were broken since. */
-  readonly broken: { readonly property: SafetyProperty; readonly at: number; readonly others: number } | undefined;
+  readonly broken:
+    | { readonly property: SafetyProperty; readonly at: number; readonly others: number }
+    | undefined;
   /**
    * Without a leader that a majority follows: the member of the newest term that leads all the same, just elected or
    * left alone.
@@ -32,19 +34,29 @@ type Seen = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
 
 /** Reads the situation off a frame. */
 export function situationOf(frame: Seen): ClusterSummary {
-  const having = (life: string): readonly string[] => frame.members.filter((member) => member.life === life).map((member) => member.name);
+  const having = (life: string): readonly string[] =>
+    frame.members.filter((member) => member.life === life).map((member) => member.name);
   const { headline, partition } = frame;
   const leader = headline.type === 'leader' ? headline.leader : undefined;
   const [largest = []] = [...partition].sort((a, b) => b.length - a.length);
   const hasMajority = largest.length > partition.flat().length / 2;
-  const home = hasMajority ? largest : (partition.find((side) => leader !== undefined && side.includes(leader)) ?? largest);
-  const [claims] = frame.members.filter((member) => member.life === 'up' && member.role === 'leader').sort((a, b) => b.term - a.term);
-  const found = frame.safety.filter(({ state }) => state === 'violated').sort((a, b) => (a.since ?? 0) - (b.since ?? 0));
+  const home = hasMajority
+    ? largest
+    : (partition.find((side) => leader !== undefined && side.includes(leader)) ?? largest);
+  const [claims] = frame.members
+    .filter((member) => member.life === 'up' && member.role === 'leader')
+    .sort((a, b) => b.term - a.term);
+  const found = frame.safety
+    .filter(({ state }) => state === 'violated')
+    .sort((a, b) => (a.since ?? 0) - (b.since ?? 0));
   const [first] = found;
   const [dead, crashed] = [having('dead'), having('crashed')];
   return {
     headline,
-    broken: first === undefined ? undefined : { property: first.property, at: first.since ?? 0, others: found.length - 1 },
+    broken:
+      first === undefined
+        ? undefined
+        : { property: first.property, at: first.since ?? 0, others: found.length - 1 },
     claims: claims === undefined ? undefined : { name: claims.name, term: claims.term },
     dead,
     crashed,

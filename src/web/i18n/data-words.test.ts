@@ -19,12 +19,16 @@ function sentences(value: unknown, path: string): readonly (readonly [string, st
 
 describe('the data views in words', () => {
   it('say something everywhere, in both languages', () => {
-    for (const catalog of [englishData, chineseData]) for (const [path, text] of sentences(catalog, '')) expect(text, path).not.toBe('');
-    expect(sentences(chineseData, '').map(([path]) => path)).toEqual(sentences(englishData, '').map(([path]) => path));
+    for (const catalog of [englishData, chineseData])
+      for (const [path, text] of sentences(catalog, '')) expect(text, path).not.toBe('');
+    expect(sentences(chineseData, '').map(([path]) => path)).toEqual(
+      sentences(englishData, '').map(([path]) => path),
+    );
   });
 
   it('name each tab once', () => {
-    for (const { views } of [englishData, chineseData]) expect(new Set(DATA_VIEWS.map((view) => views[view])).size).toBe(DATA_VIEWS.length);
+    for (const { views } of [englishData, chineseData])
+      expect(new Set(DATA_VIEWS.map((view) => views[view])).size).toBe(DATA_VIEWS.length);
   });
 
   it('count in English with a plural, and say “1” without', () => {

@@ -40,6 +40,8 @@ const CHINESE_END = /\p{Script=Han}$/u;
 const CHINESE_START = /^\p{Script=Han}/u;
 
 /** Between two Chinese characters there is no space, beside a Latin name there is one. */
-export const chineseSpace = (actor: string, text: string): string => (CHINESE_END.test(actor) && CHINESE_START.test(text) ? '' : ' ');
+export const chineseSpace = (actor: string, text: string): string =>
+  CHINESE_END.test(actor) && CHINESE_START.test(text) ? '' : ' ';
 
-export const chineseSentence = (actor: string, text: string): string => `${actor}${chineseSpace(actor, text)}${text}`;
+export const chineseSentence = (actor: string, text: string): string =>
+  `${actor}${chineseSpace(actor, text)}${text}`;

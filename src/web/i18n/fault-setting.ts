@@ -28,7 +28,8 @@ function valueText(name: string, value: string): string {
     const [least, most] = [durationText(Number(range[1])), durationText(Number(range[2]))];
     return least === most ? least : `${least}–${most}`;
   }
-  if (name === 'loss' || name === 'duplicate' || name === 'reorder') return `${Number((Number(value) * 100).toFixed(2))}%`;
+  if (name === 'loss' || name === 'duplicate' || name === 'reorder')
+    return `${Number((Number(value) * 100).toFixed(2))}%`;
   const jump = /^-?(\d+)us$/.exec(value);
   return jump === null ? value : durationText(Number(jump[1]));
 }

@@ -5,12 +5,19 @@ import { english } from '#web/i18n/en/messages.ts';
 import { GLOSSARY_IDS, glossaryParts, type Glossary } from '#web/i18n/glossary.ts';
 
 const found = (text: string, glossary: Glossary): readonly string[] =>
-  glossaryParts(text, glossary).flatMap(({ text: word, id }) => (id === undefined ? [] : [`${id}: ${word}`]));
+  glossaryParts(text, glossary).flatMap(({ text: word, id }) =>
+    id === undefined ? [] : [`${id}: ${word}`],
+  );
 
 describe('the glossary', () => {
   it('is found in a text, each word where it first stands, and no text is lost', () => {
     const text = 'etcd-2 leads term 3. A majority has term 3 in its log.';
-    expect(found(text, english.glossary.of)).toEqual(['leader: leads', 'term: term', 'quorum: majority', 'log: log']);
+    expect(found(text, english.glossary.of)).toEqual([
+      'leader: leads',
+      'term: term',
+      'quorum: majority',
+      'log: log',
+    ]);
     expect(
       glossaryParts(text, english.glossary.of)
         .map((part) => part.text)
@@ -24,12 +31,19 @@ describe('the glossary', () => {
   });
 
   it('does not take other words for its own', () => {
-    expect(found('Determine the next terminal; watch the catalogue.', english.glossary.of)).toEqual([]);
+    expect(found('Determine the next terminal; watch the catalogue.', english.glossary.of)).toEqual(
+      [],
+    );
   });
 
   it.each([english, chinese])('explains what the log shows ($languageName)', (words) => {
     const text = `${words.log.explained} · ${words.log.leaderKnows('etcd-1')}`;
-    expect(found(text, words.glossary.of).map((each) => each.split(':')[0])).toEqual(['committed', 'applied', 'match', 'next']);
+    expect(found(text, words.glossary.of).map((each) => each.split(':')[0])).toEqual([
+      'committed',
+      'applied',
+      'match',
+      'next',
+    ]);
     for (const id of GLOSSARY_IDS) expect(words.glossary.of[id].means).toMatch(/[.。]$/u);
   });
 });

@@ -44,7 +44,10 @@ function patternOf(glossary: Glossary): RegExp {
   if (known !== undefined) return known;
   // The first alternative wins: a pre-candidate is no candidate.
   const ids = [...GLOSSARY_IDS].sort((a, b) => b.length - a.length);
-  const made = new RegExp(ids.map((id) => `(?<${id.replace('-', '_')}>${glossary[id].found})`).join('|'), 'giu');
+  const made = new RegExp(
+    ids.map((id) => `(?<${id.replace('-', '_')}>${glossary[id].found})`).join('|'),
+    'giu',
+  );
   patterns.set(glossary, made);
   return made;
 }

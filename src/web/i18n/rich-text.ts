@@ -12,7 +12,10 @@ export interface PhrasePart {
 export type RichText = readonly PhrasePart[];
 
 /** Template tag: the words are plain, the values are strong. */
-export function say(words: TemplateStringsArray, ...values: readonly (string | number)[]): RichText {
+export function say(
+  words: TemplateStringsArray,
+  ...values: readonly (string | number)[]
+): RichText {
   const parts: PhrasePart[] = [];
   words.forEach((text, at) => {
     if (text !== '') parts.push({ text, strong: false });

@@ -4,7 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import type { ManualAction, DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import type {
+  ManualAction,
+  DecisionName,
+  Guarantee,
+  OwnReason,
+  QuestionKind,
+} from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { englishTakeover } from '#web/i18n/en/learning/takeover.ts';
@@ -79,7 +85,8 @@ const asked = (kind: QuestionKind, entries: DecisionPrompt['entries'] = []): Dec
   choices: [],
 });
 
-const decision = (does: DecisionName): ManualAction => (does === 'commit' ? { does, index: 9 } : { does });
+const decision = (does: DecisionName): ManualAction =>
+  does === 'commit' ? { does, index: 9 } : { does };
 
 describe.each([
   ['English', englishTakeover, /^[A-Z“\d]|^etcd/],
@@ -93,8 +100,20 @@ describe.each([
         expect(words.choice(question, own)).toMatch(isSaid);
         expect(words.because(question, own)).toMatch(isSaid);
         for (const risk of RISKS) {
-          const verdict: VerdictView = { asked: question, chosen: own, isRight: false, own, reason: 'fits', risk };
-          for (const text of [words.consequence(verdict), words.wrong(verdict), words.late(verdict)]) expect(text).toMatch(isSaid);
+          const verdict: VerdictView = {
+            asked: question,
+            chosen: own,
+            isRight: false,
+            own,
+            reason: 'fits',
+            risk,
+          };
+          for (const text of [
+            words.consequence(verdict),
+            words.wrong(verdict),
+            words.late(verdict),
+          ])
+            expect(text).toMatch(isSaid);
         }
       }
     }

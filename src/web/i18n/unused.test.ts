@@ -4,12 +4,19 @@ import { english } from '#web/i18n/en/messages.ts';
 
 /** Names of sentences, and of groups of them. */
 const namesOf = (words: object): readonly string[] =>
-  Object.entries(words).flatMap(([name, value]) => [name, ...(typeof value === 'object' && value !== null ? namesOf(value) : [])]);
+  Object.entries(words).flatMap(([name, value]) => [
+    name,
+    ...(typeof value === 'object' && value !== null ? namesOf(value) : []),
+  ]);
 
 it('no sentence is kept that nothing names', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
     (file) => /\.tsx?$/.test(file) && !/\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
   );
-  const written = new Set(files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []));
-  expect(namesOf(english).filter((name) => name.split(' ').some((part) => !written.has(part)))).toEqual([]);
+  const written = new Set(
+    files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []),
+  );
+  expect(
+    namesOf(english).filter((name) => name.split(' ').some((part) => !written.has(part))),
+  ).toEqual([]);
 });

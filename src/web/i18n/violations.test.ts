@@ -16,7 +16,10 @@ const FILLED: readonly (readonly [name: RegExp, text: string])[] = [
   [/name|by$|key/i, 'etcd-2'],
 ];
 const fill = (template: string): string =>
-  template.replaceAll(/\$\{([^}]*)\}/g, (_, name: string) => FILLED.find(([pattern]) => pattern.test(name))?.[1] ?? '7');
+  template.replaceAll(
+    /\$\{([^}]*)\}/g,
+    (_, name: string) => FILLED.find(([pattern]) => pattern.test(name))?.[1] ?? '7',
+  );
 
 /** The sentences in the calls that report: the first text of each that has words. */
 function sentencesOf(source: string): readonly string[] {
@@ -24,24 +27,35 @@ function sentencesOf(source: string): readonly string[] {
     .split(/report\(/)
     .slice(1)
     .flatMap((call) => {
-      const [found = ''] = /(?<=[,?:(]\s*)(?:`[^`]* [^`]*`|'[^']* [^']*')/.exec(call.slice(0, 420)) ?? [];
+      const [found = ''] =
+        /(?<=[,?:(]\s*)(?:`[^`]* [^`]*`|'[^']* [^']*')/.exec(call.slice(0, 420)) ?? [];
       return found === '' ? [] : [fill(found.slice(1, -1))];
     });
 }
 
 describe('what a check found, in Chinese', () => {
   it.each(LIVE_CHECKS)('is told for every sentence of %s', (name) => {
-    const sentences = sentencesOf(readFileSync(new URL(`../../analysis/checker/${name}.ts`, import.meta.url), 'utf8'));
+    const sentences = sentencesOf(
+      readFileSync(new URL(`../../analysis/checker/${name}.ts`, import.meta.url), 'utf8'),
+    );
     expect(sentences.length).toBeGreaterThan(0);
     expect(sentences.filter((sentence) => violationInChinese(sentence) === sentence)).toEqual([]);
   });
 
   it('keeps what the sentence is about', () => {
     expect(violationInChinese('both led in term 2')).toBe('两者都在任期 2 中当过领导者');
-    expect(violationInChinese('in term 2 it voted for ee287c4d42f6becf, then for 72ab37cc61e2023b')).toContain('72ab37cc61e2023b');
-    expect(violationInChinese('sent a vote of term 3 when only term 2 was on its disk')).toBe('发送任期 3 的选票时，磁盘上只有任期 2');
-    expect(violationInChinese('put "a" of revision 9 came twice')).toBe('修订版本 9 的 put "a" 到了两次');
-    expect(violationInChinese('they applied the same entry with another outcome')).not.toMatch(/[a-z]/);
+    expect(
+      violationInChinese('in term 2 it voted for ee287c4d42f6becf, then for 72ab37cc61e2023b'),
+    ).toContain('72ab37cc61e2023b');
+    expect(violationInChinese('sent a vote of term 3 when only term 2 was on its disk')).toBe(
+      '发送任期 3 的选票时，磁盘上只有任期 2',
+    );
+    expect(violationInChinese('put "a" of revision 9 came twice')).toBe(
+      '修订版本 9 的 put "a" 到了两次',
+    );
+    expect(violationInChinese('they applied the same entry with another outcome')).not.toMatch(
+      /[a-z]/,
+    );
   });
 
   it('leaves a sentence that it does not know as it is', () => {

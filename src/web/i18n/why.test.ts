@@ -5,13 +5,29 @@ import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
 import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
 import { englishWhy } from '#web/i18n/en/cluster/why.ts';
 
-const item: FeedItem = { seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 3, fact: { type: 'became-leader', votes: 2, voters: 3 } };
+const item: FeedItem = {
+  seq: 1,
+  id: 1,
+  cause: 0,
+  at: 0,
+  member: 'etcd-1',
+  term: 3,
+  fact: { type: 'became-leader', votes: 2, voters: 3 },
+};
 const [a, b] = ['etcd-1', 'etcd-2'];
 
 /** One of each; the compiler refuses a type that is missing here. */
 const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type: T }> } = {
   happened: { type: 'happened', item },
-  message: { type: 'message', kind: 'append', from: a, to: b, state: 'lost', micros: 1000, loss: 'cut' },
+  message: {
+    type: 'message',
+    kind: 'append',
+    from: a,
+    to: b,
+    state: 'lost',
+    micros: 1000,
+    loss: 'cut',
+  },
   'timed-out': { type: 'timed-out', member: a, ticks: 13, micros: 1_300_000, skipped: true },
   'asked-to-campaign': { type: 'asked-to-campaign', member: a, by: 'visitor' },
   'last-heard': { type: 'last-heard', member: a, leader: b, before: 1_300_000 },
@@ -42,10 +58,23 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'own-term-rule': { type: 'own-term-rule', index: 9, entryTerm: 2, leaderTerm: 4 },
   'covered-by-own-term': { type: 'covered-by-own-term', index: 10, term: 4 },
   'other-leader': { type: 'other-leader', leader: a, term: 3, index: 9 },
-  'will-be-replaced': { type: 'will-be-replaced', leader: a, index: 9, ownTerm: 2, theirTerm: undefined },
+  'will-be-replaced': {
+    type: 'will-be-replaced',
+    leader: a,
+    index: 9,
+    ownTerm: 2,
+    theirTerm: undefined,
+  },
   'not-told': { type: 'not-told', member: a, leader: b, commit: 9 },
   'not-applied': { type: 'not-applied', member: a, index: 9, applied: 8 },
-  'log-mismatch': { type: 'log-mismatch', follower: a, leader: b, index: 9, leaderTerm: 3, ownTerm: 0 },
+  'log-mismatch': {
+    type: 'log-mismatch',
+    follower: a,
+    leader: b,
+    index: 9,
+    leaderTerm: 3,
+    ownTerm: 0,
+  },
   'backs-up': { type: 'backs-up', leader: a, follower: b, to: 7 },
   conflict: { type: 'conflict', member: a, index: 9, ownTerm: 2, newTerm: 3 },
   'never-committed': { type: 'never-committed', index: 9 },
@@ -81,7 +110,14 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   crash: { type: 'crash', member: a, reason: 'assertion' },
   'restart-helps': { type: 'restart-helps', member: a },
   'key-state': { type: 'key-state', key: 'k', value: 'v', revision: 3, version: 1, member: a },
-  'lease-state': { type: 'lease-state', lease: '1a', member: a, ttlSeconds: 60, leftMicros: 1_000_000, keys: ['k'] },
+  'lease-state': {
+    type: 'lease-state',
+    lease: '1a',
+    member: a,
+    ttlSeconds: 60,
+    leftMicros: 1_000_000,
+    keys: ['k'],
+  },
   'lease-gone': { type: 'lease-gone', lease: '1a', member: 'etcd-1' },
 };
 
@@ -102,18 +138,22 @@ const QUESTIONS: readonly WhyQuestion[] = [
   { type: 'leads', leader: a, term: 3 },
   { type: 'booting' },
   ...STATES.map((state): WhyQuestion => ({ type: 'member', member: a, state, term: 3, lead: b })),
-  ...(['committed', 'uncommitted', 'not-known-committed', 'gone'] as const).map((state): WhyQuestion => ({
-    type: 'entry',
-    member: a,
-    index: 9,
-    state,
-  })),
-  ...(['waiting', 'done', 'failed', 'given-up', 'streams', 'closed'] as const).map((state): WhyQuestion => ({
-    type: 'request',
-    label: 'put a 1',
-    member: a,
-    state,
-  })),
+  ...(['committed', 'uncommitted', 'not-known-committed', 'gone'] as const).map(
+    (state): WhyQuestion => ({
+      type: 'entry',
+      member: a,
+      index: 9,
+      state,
+    }),
+  ),
+  ...(['waiting', 'done', 'failed', 'given-up', 'streams', 'closed'] as const).map(
+    (state): WhyQuestion => ({
+      type: 'request',
+      label: 'put a 1',
+      member: a,
+      state,
+    }),
+  ),
   ...(['travels', 'arrived', 'lost'] as const).map((state): WhyQuestion => ({
     type: 'message',
     kind: 'append-ack',
@@ -122,7 +162,12 @@ const QUESTIONS: readonly WhyQuestion[] = [
     state,
   })),
   { type: 'event', item },
-  ...(['cut', 'changed', 'whole'] as const).map((state): WhyQuestion => ({ type: 'link', from: a, to: b, state })),
+  ...(['cut', 'changed', 'whole'] as const).map((state): WhyQuestion => ({
+    type: 'link',
+    from: a,
+    to: b,
+    state,
+  })),
   { type: 'client', client: 'you' },
   { type: 'key', key: 'k' },
   { type: 'lease', lease: '1a' },
@@ -142,14 +187,23 @@ describe.each([
   });
 
   it('ask every question', () => {
-    for (const question of QUESTIONS) expect(words.question(question)).not.toMatch(/^$|undefined|NaN|\[object/);
+    for (const question of QUESTIONS)
+      expect(words.question(question)).not.toMatch(/^$|undefined|NaN|\[object/);
   });
 });
 
 describe('the English sentences', () => {
   it('have the article that the word wants, and say “itself”', () => {
     expect(
-      englishWhy.reason({ type: 'message', kind: 'append', from: a, to: b, state: 'travels', micros: undefined, loss: undefined }).text,
+      englishWhy.reason({
+        type: 'message',
+        kind: 'append',
+        from: a,
+        to: b,
+        state: 'travels',
+        micros: undefined,
+        loss: undefined,
+      }).text,
     ).toBe('An append from etcd-1 to etcd-2 is on its way.');
     expect(englishWhy.reason(FACTS.ballot).text).toBe('etcd-1 voted for itself.');
   });

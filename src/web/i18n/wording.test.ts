@@ -22,12 +22,18 @@ describe('the English page', () => {
   });
 
   it('counts checks as one says it', () => {
-    expect([1, 2, 3].map(englishInspect.safety.times)).toEqual(['checked once', 'checked twice', 'checked 3 times']);
+    expect([1, 2, 3].map(englishInspect.safety.times)).toEqual([
+      'checked once',
+      'checked twice',
+      'checked 3 times',
+    ]);
   });
 
   it('sets the name of a broken guarantee apart from the count of the others', () => {
     const headline = (others: number): string =>
-      phraseText(english.headline({ ...CALM, broken: { property: 'monotone-vote', at: 330_000, others } }));
+      phraseText(
+        english.headline({ ...CALM, broken: { property: 'monotone-vote', at: 330_000, others } }),
+      );
     expect(headline(1)).toContain('“One vote per term”, and one more guarantee.');
     expect(headline(2)).toContain('“One vote per term”, and 2 more guarantees.');
   });
@@ -40,10 +46,22 @@ describe('the English page', () => {
   });
 
   it('says why the first election timeout is short, in an event and in a reason', () => {
-    const fact = { type: 'election-timeout', afterMicros: 300_000, ticks: 3, skipped: true } as const;
+    const fact = {
+      type: 'election-timeout',
+      afterMicros: 300_000,
+      ticks: 3,
+      skipped: true,
+    } as const;
     const event = english.fact({ seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 1, fact });
-    const reason = englishWhy.reason({ type: 'timed-out', member: 'etcd-1', ticks: 3, micros: 300_000, skipped: true });
-    for (const { text } of [event, reason]) expect(text).toContain('; etcd shortens the first wait after a start');
+    const reason = englishWhy.reason({
+      type: 'timed-out',
+      member: 'etcd-1',
+      ticks: 3,
+      micros: 300_000,
+      skipped: true,
+    });
+    for (const { text } of [event, reason])
+      expect(text).toContain('; etcd shortens the first wait after a start');
   });
 
   it.each([

@@ -14,14 +14,30 @@ import { situationOf } from '#web/i18n/cluster-summary.ts';
 
 /** One of each fact; the compiler refuses a type that is missing here. */
 const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly type: T }> } = {
-  'election-timeout': { type: 'election-timeout', afterMicros: 1_310_000, ticks: 13, skipped: false },
+  'election-timeout': {
+    type: 'election-timeout',
+    afterMicros: 1_310_000,
+    ticks: 13,
+    skipped: false,
+  },
   'became-follower': { type: 'became-follower', lead: 'etcd-2' },
   'became-pre-candidate': { type: 'became-pre-candidate' },
   'became-candidate': { type: 'became-candidate' },
   'became-leader': { type: 'became-leader', votes: 2, voters: 3 },
-  'stepped-down': { type: 'stepped-down', reason: 'quorum-lost', byMember: undefined, newTerm: undefined },
+  'stepped-down': {
+    type: 'stepped-down',
+    reason: 'quorum-lost',
+    byMember: undefined,
+    newTerm: undefined,
+  },
   'vote-granted': { type: 'vote-granted', to: 'etcd-2', pre: false },
-  'vote-refused': { type: 'vote-refused', to: 'etcd-2', pre: false, reason: 'already-voted', votedFor: 'etcd-3' },
+  'vote-refused': {
+    type: 'vote-refused',
+    to: 'etcd-2',
+    pre: false,
+    reason: 'already-voted',
+    votedFor: 'etcd-3',
+  },
   appended: { type: 'appended', index: 5, count: 1, label: 'put a b' },
   replicated: { type: 'replicated', index: 5, count: 2, to: ['etcd-2', 'etcd-3'] },
   acknowledged: { type: 'acknowledged', index: 5, from: 'etcd-2' },
@@ -49,15 +65,29 @@ const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly 
   stopped: { type: 'stopped', reason: 'assertion' },
   'crash-armed': { type: 'crash-armed', point: 'raftBeforeSave', powerLoss: false },
   'crash-point': { type: 'crash-point', point: 'raftAfterWALRelease', powerLoss: true },
-  'disk-changed': { type: 'disk-changed', setting: 'walLatency=2000..8000us full=true tear=12 corrupt=random' },
+  'disk-changed': {
+    type: 'disk-changed',
+    setting: 'walLatency=2000..8000us full=true tear=12 corrupt=random',
+  },
   'clock-changed': { type: 'clock-changed', setting: 'rate=1.2 jump=-5000000us' },
   'timer-set': { type: 'timer-set', ticks: 10 },
   'client-changed': { type: 'client-changed', client: 'you', blind: true },
   retried: { type: 'retried', client: 'you', endpoint: '127.0.0.1:2379' },
   partitioned: { type: 'partitioned', sides: [['etcd-1'], ['etcd-2', 'etcd-3']] },
   healed: { type: 'healed' },
-  'link-changed': { type: 'link-changed', from: 'etcd-1', to: 'etcd-2', setting: 'cut=true bandwidth=1000' },
-  'message-lost': { type: 'message-lost', from: 'etcd-1', to: 'etcd-2', kind: 'MsgApp', reason: 'cut' },
+  'link-changed': {
+    type: 'link-changed',
+    from: 'etcd-1',
+    to: 'etcd-2',
+    setting: 'cut=true bandwidth=1000',
+  },
+  'message-lost': {
+    type: 'message-lost',
+    from: 'etcd-1',
+    to: 'etcd-2',
+    kind: 'MsgApp',
+    reason: 'cut',
+  },
   command: { type: 'command', line: 'play heal' },
   'ticks-lost': { type: 'ticks-lost', count: 2 },
   violated: { type: 'violated', property: 'election safety', detail: 'two leaders in term 3' },
@@ -76,12 +106,27 @@ const VARIANTS: readonly FeedEvent[] = [
     reason,
     votedFor: undefined,
   })),
-  { type: 'answered', client: 'you', label: 'put a b', ok: false, error: 'etcdserver: request timed out', revision: 0 },
+  {
+    type: 'answered',
+    client: 'you',
+    label: 'put a b',
+    ok: false,
+    error: 'etcdserver: request timed out',
+    revision: 0,
+  },
   { type: 'started', incarnation: 1 },
   { type: 'killed', powerLoss: true },
 ];
 
-const item = (fact: FeedEvent): FeedItem => ({ seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 3, fact });
+const item = (fact: FeedEvent): FeedItem => ({
+  seq: 1,
+  id: 1,
+  cause: 0,
+  at: 0,
+  member: 'etcd-1',
+  term: 3,
+  fact,
+});
 
 const NOTICES: readonly Notice[] = [
   { type: 'no-storage', detail: 'd' },
@@ -113,7 +158,11 @@ function paths(value: unknown, at = ''): readonly string[] {
 }
 
 const strings = (value: unknown): readonly string[] =>
-  typeof value === 'string' ? [value] : typeof value === 'object' && value !== null ? Object.values(value).flatMap(strings) : [];
+  typeof value === 'string'
+    ? [value]
+    : typeof value === 'object' && value !== null
+      ? Object.values(value).flatMap(strings)
+      : [];
 
 describe.each<readonly [string, LocaleMessages]>([
   ['English', english],
@@ -123,12 +172,15 @@ describe.each<readonly [string, LocaleMessages]>([
     for (const text of strings(words)) expect(text.trim()).not.toBe('');
   });
 
-  it.each(VARIANTS.map((fact) => [fact.type, fact] as const))('has a sentence for %s', (__, fact) => {
-    const sentence = words.fact(item(fact));
-    expect(sentence.actor).not.toBe('');
-    expect(sentence.text.trim()).not.toBe('');
-    expect(sentence.text).not.toMatch(/undefined|NaN|\[object/);
-  });
+  it.each(VARIANTS.map((fact) => [fact.type, fact] as const))(
+    'has a sentence for %s',
+    (__, fact) => {
+      const sentence = words.fact(item(fact));
+      expect(sentence.actor).not.toBe('');
+      expect(sentence.text.trim()).not.toBe('');
+      expect(sentence.text).not.toMatch(/undefined|NaN|\[object/);
+    },
+  );
 
   it('has a hint for every situation', () => {
     for (const id of HINT_IDS) {
@@ -161,7 +213,17 @@ describe('the two catalogues', () => {
 
   it('keep the English word for what Raft calls by it', () => {
     const text = [...strings(chinese), ...strings(chineseData)].join(' '); // the data views have a catalogue of their own
-    for (const term of ['term', 'log', 'commit', 'revision', 'heartbeat', 'append', 'snapshot', 'lease', 'watch'])
+    for (const term of [
+      'term',
+      'log',
+      'commit',
+      'revision',
+      'heartbeat',
+      'append',
+      'snapshot',
+      'lease',
+      'watch',
+    ])
       expect(text).toContain(term);
   });
 });
@@ -181,14 +243,26 @@ describe('sentences', () => {
       text: 'won term 3 with 2 of 3 votes',
       rule: 'Raft §5.2',
     });
-    expect(english.fact(item(FACTS['vote-refused'])).text).toBe('refused to vote for etcd-2: it already voted for etcd-3 in this term');
-    expect(english.fact(item(FACTS.committed)).text).toBe('committed up to 5: etcd-1 and etcd-2 have it, a majority');
+    expect(english.fact(item(FACTS['vote-refused'])).text).toBe(
+      'refused to vote for etcd-2: it already voted for etcd-3 in this term',
+    );
+    expect(english.fact(item(FACTS.committed)).text).toBe(
+      'committed up to 5: etcd-1 and etcd-2 have it, a majority',
+    );
     expect(english.fact(item(FACTS['election-timeout'])).text).toContain('13 ticks, about 1.31 s');
   });
 
   it('do not blame a whole network for what a member missed while it was down', () => {
-    const missed = item({ ...FACTS['message-lost'], kind: 'MsgApp', from: 'etcd-1', to: 'etcd-2', reason: 'dead' });
-    expect(english.told.fact(missed)).toBe('etcd-2 missed an append from etcd-1: it is not running.');
+    const missed = item({
+      ...FACTS['message-lost'],
+      kind: 'MsgApp',
+      from: 'etcd-1',
+      to: 'etcd-2',
+      reason: 'dead',
+    });
+    expect(english.told.fact(missed)).toBe(
+      'etcd-2 missed an append from etcd-1: it is not running.',
+    );
     expect(chinese.fact(missed).actor).toBe('etcd-2');
   });
 
@@ -221,12 +295,24 @@ describe('sentences', () => {
       frozen: [],
       cutOff: ['etcd-1', 'etcd-2'],
     });
-    expect(phraseText(phrase)).toBe('etcd-4 leads term 3. Committed up to 18. etcd-1 and etcd-2 are cut off.');
-    expect(phrase.filter((part) => part.strong).map((part) => part.text)).toEqual(['etcd-4', '3', '18', 'etcd-1 and etcd-2']);
+    expect(phraseText(phrase)).toBe(
+      'etcd-4 leads term 3. Committed up to 18. etcd-1 and etcd-2 are cut off.',
+    );
+    expect(phrase.filter((part) => part.strong).map((part) => part.text)).toEqual([
+      'etcd-4',
+      '3',
+      '18',
+      'etcd-1 and etcd-2',
+    ]);
   });
 
   it('do not deny a leader that nobody follows yet', () => {
-    const headline: Headline = { type: 'no-leader', electing: [], quorumPossible: true, rescue: [] };
+    const headline: Headline = {
+      type: 'no-leader',
+      electing: [],
+      quorumPossible: true,
+      rescue: [],
+    };
     const phrase = english.headline({
       headline,
       broken: undefined,
@@ -267,22 +353,42 @@ describe('sentences', () => {
       undefined,
       ['a', 'b'],
     ],
-    ['those without the leader, where no side has a majority', [['a'], ['b', 'c'], ['d', 'e']], 'd', ['a', 'b', 'c']],
+    [
+      'those without the leader, where no side has a majority',
+      [['a'], ['b', 'c'], ['d', 'e']],
+      'd',
+      ['a', 'b', 'c'],
+    ],
   ])('call cut off %s', (_what, partition, leader, cutOff) => {
-    const headline: Headline = leader === undefined ? { type: 'booting' } : { type: 'leader', leader, term: 2, commit: 1, stale: [] };
+    const headline: Headline =
+      leader === undefined
+        ? { type: 'booting' }
+        : { type: 'leader', leader, term: 2, commit: 1, stale: [] };
     expect(situationOf({ headline, members: [], partition, safety: [] }).cutOff).toEqual(cutOff);
   });
 
   it('say of a member that is down that alone', () => {
-    const members = ['a', 'b', 'c'].map((name) => ({ name, life: name === 'a' ? 'dead' : 'up', role: 'follower', term: 2 }) as const);
-    const situation = situationOf({ headline: { type: 'booting' }, members, partition: [['a'], ['b', 'c']], safety: [] });
+    const members = ['a', 'b', 'c'].map(
+      (name) => ({ name, life: name === 'a' ? 'dead' : 'up', role: 'follower', term: 2 }) as const,
+    );
+    const situation = situationOf({
+      headline: { type: 'booting' },
+      members,
+      partition: [['a'], ['b', 'c']],
+      safety: [],
+    });
     expect(situation).toMatchObject({ dead: ['a'], cutOff: [] });
   });
 });
 
 describe('measures', () => {
   it('read well', () => {
-    expect([1_310_000, 150_000, 2_400, 800].map(durationText)).toEqual(['1.31 s', '150 ms', '2.4 ms', '800 µs']);
+    expect([1_310_000, 150_000, 2_400, 800].map(durationText)).toEqual([
+      '1.31 s',
+      '150 ms',
+      '2.4 ms',
+      '800 µs',
+    ]);
     expect(formatTime(4_811_000)).toBe('4.811');
     expect([1, 0.02, 10, 0].map(rateText)).toEqual(['1×', '1/50×', '10×', '0×']);
   });

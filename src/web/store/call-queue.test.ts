@@ -30,7 +30,11 @@ describe('while a link is replayed', () => {
 
     arrive();
     await settled();
-    expect(sent.slice(2)).toEqual([...resumed, 'execute main etcdctl put a 1', 'execute page play kill etcd-1']);
+    expect(sent.slice(2)).toEqual([
+      ...resumed,
+      'execute main etcdctl put a 1',
+      'execute page play kill etcd-1',
+    ]);
   });
 
   it('commands go out after all if the link has no moment or cannot be read', async () => {
@@ -45,18 +49,27 @@ describe('while a link is replayed', () => {
 
 describe('a lesson that cannot be opened', () => {
   it('offers a reload if its file fails to load, and leaves the cluster and other lessons usable', async () => {
-    const text = (): Promise<string> => Promise.reject(new TypeError('Failed to fetch dynamically imported module: x.js'));
+    const text = (): Promise<string> =>
+      Promise.reject(new TypeError('Failed to fetch dynamically imported module: x.js'));
     const { actions, store } = testPlayground({ lessons: { names: ['01-one'], text } });
     actions.receive(update());
     actions.openLesson('01-one');
     await settled();
-    expect(store.getState()).toMatchObject({ phase: 'ready', loadFailed: true, lessonOpening: undefined });
+    expect(store.getState()).toMatchObject({
+      phase: 'ready',
+      loadFailed: true,
+      lessonOpening: undefined,
+    });
   });
 
   it('is reported if it does not exist', async () => {
     const { actions, store } = testPlayground();
     actions.openLesson('99-none');
     await settled();
-    expect(store.getState().badParameter).toEqual({ name: 'lesson', value: '99-none', problem: 'lesson' });
+    expect(store.getState().badParameter).toEqual({
+      name: 'lesson',
+      value: '99-none',
+      problem: 'lesson',
+    });
   });
 });

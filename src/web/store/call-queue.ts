@@ -41,7 +41,8 @@ export function queueCalls(direct: SimController, onError: (error: unknown) => v
     (...args) => {
       const call = async (): Promise<unknown> => (Reflect.get(direct, name) as Call)(...args); // a conductor has only calls
       const start = (): Promise<unknown> => (OPENING_CALLS.has(name) ? exclusively(call) : call());
-      const answer = holds === 0 ? start() : new Promise((resolve) => waiting.push(() => resolve(start())));
+      const answer =
+        holds === 0 ? start() : new Promise((resolve) => waiting.push(() => resolve(start())));
       answer.catch(onError);
       return answer;
     };

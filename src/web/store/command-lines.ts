@@ -4,7 +4,8 @@ import { endpointOf } from '#base/text/member-urls.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
 /** Has a shell's etcdctl talk to the members with these client URLs from then on. */
-export const endpointsLine = (clientUrls: readonly string[]): string => `export ETCDCTL_ENDPOINTS=${clientUrls.map(endpointOf).join(',')}`;
+export const endpointsLine = (clientUrls: readonly string[]): string =>
+  `export ETCDCTL_ENDPOINTS=${clientUrls.map(endpointOf).join(',')}`;
 
 /** `--endpoints=…` for a member's client URL, empty for etcdctl's own default. */
 function endpointFlag(clientUrl: string): readonly string[] {
@@ -20,17 +21,24 @@ export type RequestInput =
 /** The etcdctl line of a request through the member with this client URL. */
 export function requestLine(input: RequestInput, clientUrl: string): string {
   const head = ['etcdctl', ...endpointFlag(clientUrl), input.method];
-  const dashed = input.key.startsWith('-') || (input.method === 'put' && input.value.startsWith('-'));
+  const dashed =
+    input.key.startsWith('-') || (input.method === 'put' && input.value.startsWith('-'));
   const prefix = input.method !== 'put' && input.prefix ? ['--prefix'] : [];
   // `watch` runs the words after `--` as a command.
-  if (dashed && input.method === 'watch') return [`ETCDCTL_WATCH_KEY=${quoteWord(input.key)}`, ...head, ...prefix].join(' ');
+  if (dashed && input.method === 'watch')
+    return [`ETCDCTL_WATCH_KEY=${quoteWord(input.key)}`, ...head, ...prefix].join(' ');
   const flags = [...prefix, ...(dashed ? ['--'] : [])];
   const words = input.method === 'put' ? [input.key, input.value] : [input.key];
-  return [...head, ...flags, ...words.map((word) => (word === '' ? "''" : quoteWord(word)))].join(' ');
+  return [...head, ...flags, ...words.map((word) => (word === '' ? "''" : quoteWord(word)))].join(
+    ' ',
+  );
 }
 
 /** `play VERB MEMBER`. */
-export function memberLine(verb: 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 'timeout' | 'wipe', member: string): string {
+export function memberLine(
+  verb: 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 'timeout' | 'wipe',
+  member: string,
+): string {
   return `play ${verb} ${member}`;
 }
 
@@ -73,7 +81,10 @@ export function newLine(input: NewClusterInput): string {
     ['latency', input.latency === undefined ? undefined : quoteWord(input.latency)],
   ];
   return flags.reduce(
-    (line, [name, value]) => (value === undefined ? line : `${line} --${name}${typeof value === 'boolean' ? `=${value}` : ` ${value}`}`),
+    (line, [name, value]) =>
+      value === undefined
+        ? line
+        : `${line} --${name}${typeof value === 'boolean' ? `=${value}` : ` ${value}`}`,
     'play new',
   );
 }

@@ -39,16 +39,29 @@ export function withRun(
   const free = names.find((name) => !busy.some(({ terminal }) => terminal === name));
   const interrupted = free === undefined ? busy[0]?.terminal : undefined;
   const terminal = free ?? interrupted ?? 'data-1';
-  const run = { id: (data.runs.at(-1)?.id ?? 0) + 1, view, terminal, line, output: { ...EMPTY_TERMINAL, busy: true } };
+  const run = {
+    id: (data.runs.at(-1)?.id ?? 0) + 1,
+    view,
+    terminal,
+    line,
+    output: { ...EMPTY_TERMINAL, busy: true },
+  };
   return { data: { ...data, runs: [...data.runs, run].slice(-RUNS_MAX) }, run, interrupted };
 }
 
 /** The runs with the newest of a terminal changed; the same if it has none. */
-export function withRunOutput(data: DataState, terminal: string, change: (output: TerminalState) => TerminalState): DataState {
+export function withRunOutput(
+  data: DataState,
+  terminal: string,
+  change: (output: TerminalState) => TerminalState,
+): DataState {
   const at = data.runs.findLastIndex((run) => run.terminal === terminal);
   const run = data.runs[at];
-  return run === undefined ? data : { ...data, runs: data.runs.with(at, { ...run, output: change(run.output) }) };
+  return run === undefined
+    ? data
+    : { ...data, runs: data.runs.with(at, { ...run, output: change(run.output) }) };
 }
 
 /** The newest line of a view. */
-export const lastRun = (data: DataState, view: DataView): RunState | undefined => data.runs.findLast((run) => run.view === view);
+export const lastRun = (data: DataState, view: DataView): RunState | undefined =>
+  data.runs.findLast((run) => run.view === view);

@@ -2,7 +2,18 @@
 
 import type { FeedItem } from '#protocol/feed.ts';
 
-export const MILESTONES = ['put', 'log', 'kill', 'restart', 'cut', 'minority', 'heal', 'pause', 'step', 'terminal'] as const;
+export const MILESTONES = [
+  'put',
+  'log',
+  'kill',
+  'restart',
+  'cut',
+  'minority',
+  'heal',
+  'pause',
+  'step',
+  'terminal',
+] as const;
 export type Milestone = (typeof MILESTONES)[number];
 
 function milestoneOf(item: FeedItem): Milestone | undefined {
@@ -26,7 +37,8 @@ function milestoneOf(item: FeedItem): Milestone | undefined {
 
 /** A put through a member of a smaller side of a cut. */
 function isMinorityPut(item: FeedItem, sides: readonly (readonly string[])[]): boolean {
-  if (item.fact.type !== 'request' || !/^put\b/.test(item.fact.label) || item.member === undefined) return false;
+  if (item.fact.type !== 'request' || !/^put\b/.test(item.fact.label) || item.member === undefined)
+    return false;
   const { member } = item;
   const own = sides.find((side) => side.includes(member));
   return own !== undefined && sides.some((side) => side.length > own.length);
@@ -39,12 +51,19 @@ export function withFacts(
   sides: readonly (readonly string[])[],
 ): readonly Milestone[] {
   return items.reduce<readonly Milestone[]>(
-    (known, item) => withMilestone(withMilestone(known, milestoneOf(item)), isMinorityPut(item, sides) ? 'minority' : undefined),
+    (known, item) =>
+      withMilestone(
+        withMilestone(known, milestoneOf(item)),
+        isMinorityPut(item, sides) ? 'minority' : undefined,
+      ),
     seen,
   );
 }
 
 /** `seen` with one more. */
-export function withMilestone(seen: readonly Milestone[], milestone: Milestone | undefined): readonly Milestone[] {
+export function withMilestone(
+  seen: readonly Milestone[],
+  milestone: Milestone | undefined,
+): readonly Milestone[] {
   return milestone === undefined || seen.includes(milestone) ? seen : [...seen, milestone];
 }

@@ -43,12 +43,19 @@ function createTools(given: Environment): ActionContext {
   const preferences = readPreferences(env.storage);
   const language = preferences.language ?? languageFor(env.languages);
   const theme = preferences.theme ?? (env.prefersDark ? 'dark' : 'light');
-  const store = createStore<PlaygroundState>(() => firstState(preferences, readProgress(env.storage), language, theme));
+  const store = createStore<PlaygroundState>(() =>
+    firstState(preferences, readProgress(env.storage), language, theme),
+  );
   const send = (call: Promise<unknown>): void => {
     call.catch((error: unknown) => {
       // A cluster that is running keeps running without the part that is missing.
-      if (isLoadFailure(error) && store.getState().phase === 'ready') store.setState({ loadFailed: true });
-      else store.setState({ phase: 'failed', failure: error instanceof Error ? error.message : String(error) });
+      if (isLoadFailure(error) && store.getState().phase === 'ready')
+        store.setState({ loadFailed: true });
+      else
+        store.setState({
+          phase: 'failed',
+          failure: error instanceof Error ? error.message : String(error),
+        });
     });
   };
   return {
@@ -68,7 +75,13 @@ function createTools(given: Environment): ActionContext {
       store.setState(({ mode, preferences: before }) => {
         // A room sees one panel beside the stage: the one that was opened last, by whatever.
         const replaces = mode === 'room' && (changed.rail === true || changed.terminal === true);
-        return { preferences: { ...before, ...(replaces ? { rail: false, terminal: false } : {}), ...changed } };
+        return {
+          preferences: {
+            ...before,
+            ...(replaces ? { rail: false, terminal: false } : {}),
+            ...changed,
+          },
+        };
       });
     },
   };
@@ -80,5 +93,11 @@ export function createPlayground(env: Environment): Playground {
   const { store, clock } = tools;
   const readStorage = syncWithStorage(store, env.storage);
   followRelated(tools);
-  return { store, clock, actions: createActions(tools), source: simulatedSource(tools.env.controller), readStorage };
+  return {
+    store,
+    clock,
+    actions: createActions(tools),
+    source: simulatedSource(tools.env.controller),
+    readStorage,
+  };
 }

@@ -7,10 +7,22 @@ import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 
 const cells = (from: number, terms: readonly number[]): readonly LogCell[] =>
-  terms.map((term, i) => ({ index: from + i, term, kind: 'normal', label: '', committed: false, applied: false, stable: true }));
+  terms.map((term, i) => ({
+    index: from + i,
+    term,
+    kind: 'normal',
+    label: '',
+    committed: false,
+    applied: false,
+    stable: true,
+  }));
 
 /** @param logs terms from entry `from` on; the first member leads */
-function present(from: number, commit: number, logs: readonly (readonly number[])[]): PresentDrawing | undefined {
+function present(
+  from: number,
+  commit: number,
+  logs: readonly (readonly number[])[],
+): PresentDrawing | undefined {
   const members = logs.map((terms, i): MemberView => ({
     ...PLAIN_MEMBER,
     name: `m${i}`,
@@ -18,7 +30,11 @@ function present(from: number, commit: number, logs: readonly (readonly number[]
     term: terms.at(-1) ?? 0,
     commit,
   }));
-  return presentDrawing(members, { from, to: 99, members: logs.map((terms, i) => ({ name: `m${i}`, cells: cells(from, terms) })) });
+  return presentDrawing(members, {
+    from,
+    to: 99,
+    members: logs.map((terms, i) => ({ name: `m${i}`, cells: cells(from, terms) })),
+  });
 }
 
 describe('the running cluster as a drawing', () => {
@@ -44,9 +60,11 @@ describe('the running cluster as a drawing', () => {
       [1, 1, 1],
     ]);
     expect(found).toMatchObject({ leftOut: 0, lower: 0 });
-    expect(checkReachability((found?.drawing ?? []).map((member, i) => (i === 2 ? { ...member, committed: 2 } : member))).type).toBe(
-      'possible',
-    );
+    expect(
+      checkReachability(
+        (found?.drawing ?? []).map((member, i) => (i === 2 ? { ...member, committed: 2 } : member)),
+      ).type,
+    ).toBe('possible');
   });
 
   it('has the terms of all and who is dead, with what its disk has', () => {
@@ -55,9 +73,21 @@ describe('the running cluster as a drawing', () => {
       { ...PLAIN_MEMBER, name: 'm1', life: 'frozen', role: 'leader', term: 7 },
       { ...PLAIN_MEMBER, name: 'm2', life: 'crashed', term: 8 },
     ];
-    const logs = [cells(1, [5, 5]).map((cell) => ({ ...cell, stable: cell.index < 2 })), cells(1, [5, 7]), cells(1, [5])];
-    const found = presentDrawing(members, { from: 1, to: 9, members: logs.map((all, i) => ({ name: `m${i}`, cells: all })) });
-    expect(found?.drawing.map(memberLine)).toEqual(['m0 term 1 dead: 1', 'm1 leader 3: 1 3', 'm2 term 4 dead: 1']);
+    const logs = [
+      cells(1, [5, 5]).map((cell) => ({ ...cell, stable: cell.index < 2 })),
+      cells(1, [5, 7]),
+      cells(1, [5]),
+    ];
+    const found = presentDrawing(members, {
+      from: 1,
+      to: 9,
+      members: logs.map((all, i) => ({ name: `m${i}`, cells: all })),
+    });
+    expect(found?.drawing.map(memberLine)).toEqual([
+      'm0 term 1 dead: 1',
+      'm1 leader 3: 1 3',
+      'm2 term 4 dead: 1',
+    ]);
   });
 
   it('is told to be too much where the logs differ by more than can be drawn', () => {

@@ -2,7 +2,12 @@
 
 import type { LogWindow } from '#protocol/controller.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX, type StateSketch } from '#analysis/reachability/state-sketch.ts';
+import {
+  ENTRIES_MAX,
+  MEMBERS_MAX,
+  TERM_MAX,
+  type StateSketch,
+} from '#analysis/reachability/state-sketch.ts';
 
 export interface PresentDrawing {
   readonly drawing: StateSketch;
@@ -19,18 +24,28 @@ const SEEN = 8;
  * Undefined: what the members do not share is too much for a drawing.
  * @param window the logs from the first entry that all members still have
  */
-export function presentDrawing(members: readonly MemberView[], { from, members: logs }: LogWindow): PresentDrawing | undefined {
+export function presentDrawing(
+  members: readonly MemberView[],
+  { from, members: logs }: LogWindow,
+): PresentDrawing | undefined {
   const rows = members.map((member) => ({
     member,
     isDead: member.life === 'dead' || member.life === 'crashed',
     terms: (logs.find(({ name }) => name === member.name)?.cells ?? [])
       // What was not on its disk is gone with it.
-      .filter(({ index, stable }) => index >= from && (stable || member.life === 'up' || member.life === 'frozen'))
+      .filter(
+        ({ index, stable }) =>
+          index >= from && (stable || member.life === 'up' || member.life === 'frozen'),
+      )
       .map(({ term }) => term),
   }));
   const longest = Math.max(0, ...rows.map(({ terms }) => terms.length));
   let shared = 0;
-  while (longest - shared > SEEN && rows.every(({ terms }) => terms.length > shared && terms[shared] === rows[0]?.terms[shared])) shared++;
+  while (
+    longest - shared > SEEN &&
+    rows.every(({ terms }) => terms.length > shared && terms[shared] === rows[0]?.terms[shared])
+  )
+    shared++;
   const left = rows.map((row) => ({ ...row, terms: row.terms.slice(shared) }));
   const least = Math.min(...left.flatMap(({ member, terms }) => [member.term, ...terms]));
   const lower = Number.isFinite(least) ? Math.max(0, least - 1) : 0;
@@ -45,6 +60,9 @@ export function presentDrawing(members: readonly MemberView[], { from, members: 
   }));
   const isTooMuch =
     drawing.length > MEMBERS_MAX ||
-    drawing.some(({ log, leads = 0, term = 0 }) => log.length > ENTRIES_MAX || Math.max(leads, term, ...log) > TERM_MAX);
+    drawing.some(
+      ({ log, leads = 0, term = 0 }) =>
+        log.length > ENTRIES_MAX || Math.max(leads, term, ...log) > TERM_MAX,
+    );
   return isTooMuch ? undefined : { drawing, leftOut: from - 1 + shared, lower };
 }

@@ -8,7 +8,13 @@ import { firstState } from '#web/store/state.ts';
 
 describe('how a link looks at a run', () => {
   it('comes back as it was given', () => {
-    const preferences = { ...DEFAULT_PREFERENCES, stage: 'time', rail: true, railTab: 'safety', terminal: true } as const;
+    const preferences = {
+      ...DEFAULT_PREFERENCES,
+      stage: 'time',
+      rail: true,
+      railTab: 'safety',
+      terminal: true,
+    } as const;
     const state = firstState(preferences, NO_PROGRESS, 'en', 'light');
     expect(readView(viewOf(state, false))).toEqual({
       at: 0,
@@ -26,11 +32,17 @@ describe('how a link looks at a run', () => {
 
   it('opens nothing that there is not, whatever a link says', () => {
     fc.assert(
-      fc.property(fc.dictionary(fc.constantFrom('at', 'time', 'stage', 'panels', 'other'), fc.string({ maxLength: 100 })), (view) => {
-        const { at, preferences } = readView(view);
-        expect(at === undefined || Number.isSafeInteger(at)).toBe(true);
-        expect([undefined, 'ring', 'time']).toContain(preferences.stage);
-      }),
+      fc.property(
+        fc.dictionary(
+          fc.constantFrom('at', 'time', 'stage', 'panels', 'other'),
+          fc.string({ maxLength: 100 }),
+        ),
+        (view) => {
+          const { at, preferences } = readView(view);
+          expect(at === undefined || Number.isSafeInteger(at)).toBe(true);
+          expect([undefined, 'ring', 'time']).toContain(preferences.stage);
+        },
+      ),
     );
   });
 });

@@ -50,7 +50,12 @@ export interface Related {
 }
 
 /** Nothing is lit up. */
-export const UNRELATED: Related = { causes: new Set(), effects: new Set(), entries: [], instants: [] };
+export const UNRELATED: Related = {
+  causes: new Set(),
+  effects: new Set(),
+  entries: [],
+  instants: [],
+};
 
 export type PageMode = 'page' | 'room' | 'embed';
 
@@ -219,11 +224,19 @@ export interface PlaygroundState {
 }
 
 /** How far a single step goes, as the page is shown. */
-export const stepOf = ({ mode, preferences }: Pick<PlaygroundState, 'mode' | 'preferences'>): StepChoice =>
+export const stepOf = ({
+  mode,
+  preferences,
+}: Pick<PlaygroundState, 'mode' | 'preferences'>): StepChoice =>
   mode === 'room' ? preferences.roomStep : preferences.step;
 
 /** The state before the conductor has spoken. */
-export function firstState(preferences: Preferences, course: CourseProgress, language: Language, theme: Theme): PlaygroundState {
+export function firstState(
+  preferences: Preferences,
+  course: CourseProgress,
+  language: Language,
+  theme: Theme,
+): PlaygroundState {
   return {
     phase: 'opening',
     failure: undefined,

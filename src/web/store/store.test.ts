@@ -10,17 +10,36 @@ import { keepUnchanged } from '#web/store/structural-share.ts';
 import { linesOf, outputText } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { createVirtualClock } from '#web/store/virtual-clock.ts';
-import { fact, frame, member, testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
+import {
+  fact,
+  frame,
+  member,
+  testPlayground,
+  update,
+  PATIENCE,
+} from '#web/store/testing/test-playground.ts';
 
 describe('a run that was given away', () => {
   it('is known as one until the visitor is back at the stored cluster', () => {
     const { actions, store } = testPlayground();
-    const told = (storage: 'memory' | 'browser', opened?: Readonly<Record<string, string>>): boolean => {
+    const told = (
+      storage: 'memory' | 'browser',
+      opened?: Readonly<Record<string, string>>,
+    ): boolean => {
       const next = update();
-      actions.receive({ ...next, opened, frame: { ...next.frame, run: { ...next.frame.run, storage } } });
+      actions.receive({
+        ...next,
+        opened,
+        frame: { ...next.frame, run: { ...next.frame.run, storage } },
+      });
       return store.getState().given;
     };
-    expect([told('memory'), told('memory', {}), told('memory'), told('browser')]).toEqual([false, true, true, false]);
+    expect([told('memory'), told('memory', {}), told('memory'), told('browser')]).toEqual([
+      false,
+      true,
+      true,
+      false,
+    ]);
   });
 
   it('runs from its instant: time does not run before the page is there', async () => {
@@ -48,19 +67,36 @@ describe('when it was decided', () => {
     });
     actions.receive(update());
     const asked = { type: 'leader', member: 'etcd-1', term: 2 } as const;
-    controller.replayed = async () => ({ outcome: asked, spec: new Uint8Array(), base: undefined, until: 0 });
+    controller.replayed = async () => ({
+      outcome: asked,
+      spec: new Uint8Array(),
+      base: undefined,
+      until: 0,
+    });
     actions.askDecided(asked, 0);
-    await vi.waitFor(() => expect(store.getState().decided).toEqual({ asked, part: 0.5, answer: undefined }), PATIENCE);
+    await vi.waitFor(
+      () => expect(store.getState().decided).toEqual({ asked, part: 0.5, answer: undefined }),
+      PATIENCE,
+    );
     actions.leaveDecided();
     expect([store.getState().decided, ends]).toEqual([undefined, ['leader']]);
     actions.askDecided(asked, 0);
     await vi.waitFor(() => expect(store.getState().decided?.part).toBe(0.5), PATIENCE);
     const next = update();
-    actions.receive({ ...next, frame: { ...next.frame, run: { ...next.frame.run, generation: next.frame.run.generation + 1 } } });
+    actions.receive({
+      ...next,
+      frame: {
+        ...next.frame,
+        run: { ...next.frame.run, generation: next.frame.run.generation + 1 },
+      },
+    });
     expect([store.getState().decided, ends]).toEqual([undefined, ['leader', 'leader']]);
     controller.replayed = async () => undefined;
     actions.askDecided(asked, 0);
-    await vi.waitFor(() => expect(store.getState().decided?.answer).toEqual({ type: 'absent' }), PATIENCE);
+    await vi.waitFor(
+      () => expect(store.getState().decided?.answer).toEqual({ type: 'absent' }),
+      PATIENCE,
+    );
   });
 });
 
@@ -71,12 +107,15 @@ describe('clicks', () => {
     actions.toMember('kill', 'etcd-1');
     actions.heal();
     actions.newRun({ nodes: 5, seed: 7 });
-    expect(sent).toEqual(['execute page play kill etcd-1', 'execute page play heal', 'execute page play new --nodes 5 --seed 7']);
-    expect(store.getState().lastCommand?.line).toBe('play new --nodes 5 --seed 7');
-    expect(linesOf(screenOf(store.getState().terminals, 'main')).map((line) => [line.kind, line.text])).toContainEqual([
-      'click',
-      'play heal',
+    expect(sent).toEqual([
+      'execute page play kill etcd-1',
+      'execute page play heal',
+      'execute page play new --nodes 5 --seed 7',
     ]);
+    expect(store.getState().lastCommand?.line).toBe('play new --nodes 5 --seed 7');
+    expect(
+      linesOf(screenOf(store.getState().terminals, 'main')).map((line) => [line.kind, line.text]),
+    ).toContainEqual(['click', 'play heal']);
   });
 
   it('cut the network between the chosen members and the others', () => {
@@ -97,7 +136,11 @@ describe('clicks', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
     actions.toMember('restart', 'etcd-1');
-    actions.receive(update({ terminal: [{ type: 'output', terminal: 'page', stderr: true, text: 'etcd-1 is up\n' }] }));
+    actions.receive(
+      update({
+        terminal: [{ type: 'output', terminal: 'page', stderr: true, text: 'etcd-1 is up\n' }],
+      }),
+    );
     expect(store.getState().lastCommand?.error).toBe('etcd-1 is up\n');
   });
 
@@ -139,7 +182,8 @@ describe('clicks', () => {
   it('never needs more terminals than the conductor has', () => {
     const { actions, sent } = testPlayground();
     actions.receive(update());
-    for (let i = 0; i < 100; i++) actions.request({ method: 'get', key: String(i), prefix: false }, 'etcd-1');
+    for (let i = 0; i < 100; i++)
+      actions.request({ method: 'get', key: String(i), prefix: false }, 'etcd-1');
     expect(new Set(sent.map((line) => line.split(' ')[1])).size).toBeLessThanOrEqual(20);
   });
 });
@@ -151,7 +195,12 @@ describe('updates', () => {
     actions.receive(update());
     actions.receive(update({ feed: many }));
     expect(store.getState().feed).toHaveLength(FEED_MAX);
-    actions.receive(update({ frame: frame({ run: { ...frame().run, generation: 2 } }), feed: [fact(1, { type: 'frozen' })] }));
+    actions.receive(
+      update({
+        frame: frame({ run: { ...frame().run, generation: 2 } }),
+        feed: [fact(1, { type: 'frozen' })],
+      }),
+    );
     expect(store.getState().feed.map((each) => each.fact.type)).toEqual(['frozen']);
   });
 
@@ -167,7 +216,11 @@ describe('updates', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
     const before = store.getState().frame;
-    actions.receive(update({ frame: frame({ now: 2000, members: [{ ...member(1), term: 3 }, member(2), member(3)] }) }));
+    actions.receive(
+      update({
+        frame: frame({ now: 2000, members: [{ ...member(1), term: 3 }, member(2), member(3)] }),
+      }),
+    );
     const after = store.getState().frame;
     expect(after?.members).not.toBe(before?.members);
     expect(after?.members[1]).toBe(before?.members[1]);
@@ -184,13 +237,20 @@ describe('updates', () => {
     actions.receive(update({ feed: [answered, fact(3, { type: 'killed', powerLoss: false })] }));
     expect(store.getState().preferences.seen).toEqual(['put', 'kill']);
     expect(
-      readPreferences({ getItem: (name) => stored.get(name) ?? null, setItem: () => undefined, removeItem: () => undefined }).seen,
+      readPreferences({
+        getItem: (name) => stored.get(name) ?? null,
+        setItem: () => undefined,
+        removeItem: () => undefined,
+      }).seen,
     ).toEqual(['put', 'kill']);
   });
 
   it('tell a put on the smaller side of a cut from another', () => {
     const { store, actions } = testPlayground();
-    const put = (name: string): FeedItem => ({ ...fact(1, { type: 'request', client: 'you', label: 'put a b' }), member: name });
+    const put = (name: string): FeedItem => ({
+      ...fact(1, { type: 'request', client: 'you', label: 'put a b' }),
+      member: name,
+    });
     const cut = frame({ partition: [['etcd-1'], ['etcd-2', 'etcd-3']] });
     actions.receive(update({ frame: cut, feed: [put('etcd-2')] }));
     expect(store.getState().preferences.seen).toEqual([]);
@@ -221,7 +281,9 @@ describe('shared structure', () => {
     expect(keepUnchanged<readonly number[]>([0], [-0])).toEqual([-0]);
     const proto = JSON.parse('{"__proto__":{"a":1}}') as unknown; // plain data
     expect(keepUnchanged<unknown>({}, proto)).toEqual(proto);
-    expect(keepUnchanged<object>({ a: undefined }, { b: undefined })).toStrictEqual({ b: undefined });
+    expect(keepUnchanged<object>({ a: undefined }, { b: undefined })).toStrictEqual({
+      b: undefined,
+    });
   });
 });
 
@@ -240,7 +302,10 @@ describe('virtual time between frames', () => {
     expect(clock.at(2)).toBe(3000);
     clock.anchor({ ...frame(), now: 2500, rate: 1, until: 9000 }, 2);
     expect(clock.at(2)).toBe(3000);
-    clock.anchor({ ...frame(), run: { ...frame().run, generation: 2 }, now: 0, rate: 1, until: 100 }, 3);
+    clock.anchor(
+      { ...frame(), run: { ...frame().run, generation: 2 }, now: 0, rate: 1, until: 100 },
+      3,
+    );
     expect(clock.at(3)).toBe(0);
   });
 
@@ -253,11 +318,14 @@ describe('virtual time between frames', () => {
 });
 
 describe('preferences', () => {
-  const read = (text: string | null) => readPreferences({ getItem: () => text, setItem: () => undefined, removeItem: () => undefined });
+  const read = (text: string | null) =>
+    readPreferences({ getItem: () => text, setItem: () => undefined, removeItem: () => undefined });
 
   it('have defaults for whatever is missing or wrong', () => {
     expect(read(null)).toEqual(read('{'));
-    expect(read('{"theme":"neon","log":1,"rail":"yes","seen":["put","fly"],"step":"leap"}')).toEqual({ ...read(null), seen: ['put'] });
+    expect(
+      read('{"theme":"neon","log":1,"rail":"yes","seen":["put","fly"],"step":"leap"}'),
+    ).toEqual({ ...read(null), seen: ['put'] });
     expect(read('{"theme":"dark","language":"zh","rail":true,"railTab":"keys"}')).toMatchObject({
       theme: 'dark',
       language: 'zh',
@@ -277,7 +345,9 @@ describe('preferences', () => {
 describe('lines', () => {
   it('quote what a shell would take apart', () => {
     expect(['a', "it's", 'a b', ''].map(quoteWord)).toEqual(['a', `'it'\\''s'`, `'a b'`, `''`]);
-    expect(requestLine({ method: 'put', key: '-k', value: 'v' }, 'http://127.0.0.1:2379')).toBe('etcdctl put -- -k v');
+    expect(requestLine({ method: 'put', key: '-k', value: 'v' }, 'http://127.0.0.1:2379')).toBe(
+      'etcdctl put -- -k v',
+    );
     expect(requestLine({ method: 'del', key: 'a', prefix: false }, 'http://127.0.0.1:2579')).toBe(
       'etcdctl --endpoints=127.0.0.1:2579 del a',
     );

@@ -4,11 +4,23 @@ import { afterUpdate, FIRST_GAME, withPlayers } from '#web/store/takeover-game.t
 import type { TakeoverView } from '#protocol/takeover.ts';
 
 const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverView =>
-  ({ member, asked: undefined, answers, last: answers === 0 ? undefined : { isRight } }) as unknown as TakeoverView; // no more of it is read
+  ({
+    member,
+    asked: undefined,
+    answers,
+    last: answers === 0 ? undefined : { isRight },
+  }) as unknown as TakeoverView; // no more of it is read
 
 it('players answer in turns, and each is counted', () => {
   let game = withPlayers(FIRST_GAME, 3);
-  const views = [told(0, false), told(1, true), told(1, true), told(2, false), told(3, true), told(4, true)];
+  const views = [
+    told(0, false),
+    told(1, true),
+    told(1, true),
+    told(2, false),
+    told(3, true),
+    told(4, true),
+  ];
   for (const [i, view] of views.entries()) game = afterUpdate(game, views[i - 1], view);
   expect(game.players.map(({ right, answers }) => [right, answers])).toEqual([
     [2, 2],

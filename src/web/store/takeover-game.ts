@@ -28,19 +28,36 @@ export interface TakeoverGame {
 
 const NEW_PLAYER: Player = { name: '', right: 0, answers: 0 };
 
-export const FIRST_GAME: TakeoverGame = { grade: 'help', players: [NEW_PLAYER], next: 0, isTold: false };
+export const FIRST_GAME: TakeoverGame = {
+  grade: 'help',
+  players: [NEW_PLAYER],
+  next: 0,
+  isTold: false,
+};
 
 /** As many players as are wanted; who was there stays. */
 export function withPlayers(game: TakeoverGame, count: number): TakeoverGame {
-  const players = Array.from({ length: Math.min(PLAYERS_MAX, Math.max(1, count)) }, (_, i) => game.players[i] ?? NEW_PLAYER);
+  const players = Array.from(
+    { length: Math.min(PLAYERS_MAX, Math.max(1, count)) },
+    (_, i) => game.players[i] ?? NEW_PLAYER,
+  );
   return { ...game, players, next: game.next % players.length };
 }
 
 /** The game after an answer was judged; another member begins it anew with the same players. */
-export function afterUpdate(game: TakeoverGame, before: TakeoverView | undefined, told: TakeoverView): TakeoverGame {
+export function afterUpdate(
+  game: TakeoverGame,
+  before: TakeoverView | undefined,
+  told: TakeoverView,
+): TakeoverGame {
   const isNew = before?.member !== told.member || told.answers < before.answers;
   const known: TakeoverGame = isNew
-    ? { ...game, players: game.players.map(({ name }) => ({ ...NEW_PLAYER, name })), next: 0, isTold: false }
+    ? {
+        ...game,
+        players: game.players.map(({ name }) => ({ ...NEW_PLAYER, name })),
+        next: 0,
+        isTold: false,
+      }
     : game;
   if (told.answers === (isNew ? 0 : before.answers)) return known;
   const { players, next } = known;
@@ -48,7 +65,9 @@ export function afterUpdate(game: TakeoverGame, before: TakeoverView | undefined
   return {
     ...known,
     players: players.map((player, i) =>
-      i === next ? { ...player, right: player.right + (isRight ? 1 : 0), answers: player.answers + 1 } : player,
+      i === next
+        ? { ...player, right: player.right + (isRight ? 1 : 0), answers: player.answers + 1 }
+        : player,
     ),
     next: (next + 1) % players.length,
     isTold: game.grade !== 'clock',

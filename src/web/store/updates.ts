@@ -5,10 +5,20 @@ import type { Frame } from '#protocol/frame.ts';
 import { isOfCourse, type LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import { withAnswers, withStep, type CourseProgress, type FirstAnswers } from '#web/store/saved/course-progress.ts';
+import {
+  withAnswers,
+  withStep,
+  type CourseProgress,
+  type FirstAnswers,
+} from '#web/store/saved/course-progress.ts';
 import { withRunOutput } from '#web/store/data-state.ts';
 import { withFacts } from '#web/store/milestones.ts';
-import { FEED_MAX, type NoticeState, type PlaygroundState, type RequestState } from '#web/store/state.ts';
+import {
+  FEED_MAX,
+  type NoticeState,
+  type PlaygroundState,
+  type RequestState,
+} from '#web/store/state.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { afterUpdate } from '#web/store/takeover-game.ts';
 import { withOutput, type TerminalState } from '#web/store/terminal/terminal-history.ts';
@@ -35,15 +45,23 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
 function withClickEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {
   const { lastCommand } = state;
   if (lastCommand === undefined || event.type !== 'output' || !event.stderr) return state;
-  return { ...state, lastCommand: { ...lastCommand, error: `${lastCommand.error ?? ''}${event.text}`.slice(0, 500) } };
+  return {
+    ...state,
+    lastCommand: { ...lastCommand, error: `${lastCommand.error ?? ''}${event.text}`.slice(0, 500) },
+  };
 }
 
 function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {
   // Whoever asked for time has ended, or somebody asks for it now. A terminal says so itself.
   const isSeen = state.terminals.tabs.some(({ name }) => name === event.terminal);
-  const asked = event.type === 'output' ? state : { ...state, needsTime: event.type === 'needs-time' && !isSeen };
+  const asked =
+    event.type === 'output'
+      ? state
+      : { ...state, needsTime: event.type === 'needs-time' && !isSeen };
   if (event.terminal === PAGE_TERMINAL) return withClickEvent(asked, event);
-  const terminals = withScreen(asked.terminals, event.terminal, (screen) => withEvent(screen, event));
+  const terminals = withScreen(asked.terminals, event.terminal, (screen) =>
+    withEvent(screen, event),
+  );
   if (terminals !== asked.terminals) return { ...asked, terminals };
   const data = withRunOutput(asked.data, event.terminal, (output) => withEvent(output, event));
   if (data !== asked.data) return { ...asked, data };
@@ -55,7 +73,13 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
 }
 
 /** The programs of a run end with it, whether or not each still says so. */
-const ended = (terminal: TerminalState): TerminalState => ({ ...terminal, busy: false, open: false, goesOn: false, prompt: '' });
+const ended = (terminal: TerminalState): TerminalState => ({
+  ...terminal,
+  busy: false,
+  open: false,
+  goesOn: false,
+  prompt: '',
+});
 
 const withEnded = (terminals: TerminalTabs): TerminalTabs => ({
   ...terminals,
@@ -64,18 +88,26 @@ const withEnded = (terminals: TerminalTabs): TerminalTabs => ({
 
 /** Terminals that were not told otherwise talk to the first member, as etcdctl does by itself. */
 function withPrompts(terminals: TerminalTabs, first: string | undefined): TerminalTabs {
-  if (first === undefined || terminals.tabs.every((tab) => tab.screen.prompt !== '')) return terminals;
-  const prompt = (screen: TerminalState): TerminalState => (screen.prompt === '' ? { ...screen, prompt: `${first} $` } : screen);
-  return { ...terminals, tabs: terminals.tabs.map((tab) => ({ ...tab, screen: prompt(tab.screen) })) };
+  if (first === undefined || terminals.tabs.every((tab) => tab.screen.prompt !== ''))
+    return terminals;
+  const prompt = (screen: TerminalState): TerminalState =>
+    screen.prompt === '' ? { ...screen, prompt: `${first} $` } : screen;
+  return {
+    ...terminals,
+    tabs: terminals.tabs.map((tab) => ({ ...tab, screen: prompt(tab.screen) })),
+  };
 }
 
 /** A member that is not of this run (or not yet) cannot stay selected. */
 function isThere(selection: Selection | undefined, frame: Frame): boolean {
-  return selection?.type !== 'member' || frame.members.some((member) => member.name === selection.name);
+  return (
+    selection?.type !== 'member' || frame.members.some((member) => member.name === selection.name)
+  );
 }
 
 /** Notices that lead to another branch of the run, or to an earlier run. */
-const isOfBranches = ({ type }: Notice): boolean => type === 'branched' || type === 'undone' || type === 'replaced';
+const isOfBranches = ({ type }: Notice): boolean =>
+  type === 'branched' || type === 'undone' || type === 'replaced';
 
 /** Notices that say nothing once another run is shown. */
 const isOfRun = (notice: Notice): boolean => notice.type === 'restored' || isOfBranches(notice);
@@ -84,18 +116,35 @@ const isOfRun = (notice: Notice): boolean => notice.type === 'restored' || isOfB
  * Of branches the newest notice alone: each says that the run before is kept, and they all have their place in the list
  * of branches.
  */
-function withNoticed(before: readonly NoticeState[], noticed: readonly NoticeState[]): readonly NoticeState[] {
+function withNoticed(
+  before: readonly NoticeState[],
+  noticed: readonly NoticeState[],
+): readonly NoticeState[] {
   if (noticed.length === 0) return before;
-  const kept = noticed.some(({ notice }) => isOfBranches(notice)) ? before.filter(({ notice }) => !isOfBranches(notice)) : before;
+  const kept = noticed.some(({ notice }) => isOfBranches(notice))
+    ? before.filter(({ notice }) => !isOfBranches(notice))
+    : before;
   return [...kept, ...noticed];
 }
 
 /** The first answers of a lesson with what is told now. One that is opened at its beginning is begun anew. */
-function firstAnswers({ lesson, firstAnswers: known, course }: PlaygroundState, told: LessonView): FirstAnswers {
-  const isAgain = lesson !== undefined && told.beat === lesson.beat && lesson.phase === 'standing' && told.phase !== 'standing';
+function firstAnswers(
+  { lesson, firstAnswers: known, course }: PlaygroundState,
+  told: LessonView,
+): FirstAnswers {
+  const isAgain =
+    lesson !== undefined &&
+    told.beat === lesson.beat &&
+    lesson.phase === 'standing' &&
+    told.phase !== 'standing';
   const isOpened = lesson?.name !== told.name || told.beat < lesson.beat || isAgain;
-  const before = !isOpened ? known : told.beat === 0 ? {} : (course.lessons[told.name]?.answers ?? {});
-  const isNew = told.phase === 'standing' && told.chosen !== undefined && before[told.beat] === undefined;
+  const before = !isOpened
+    ? known
+    : told.beat === 0
+      ? {}
+      : (course.lessons[told.name]?.answers ?? {});
+  const isNew =
+    told.phase === 'standing' && told.chosen !== undefined && before[told.beat] === undefined;
   return isNew ? { ...before, [told.beat]: told.chosen === told.right } : before;
 }
 
@@ -103,10 +152,17 @@ function firstAnswers({ lesson, firstAnswers: known, course }: PlaygroundState, 
  * How far one came, with what is told now: each beat is remembered when it is reached, and the last one when all of it
  * was seen.
  */
-function withPlace({ lesson, course }: PlaygroundState, told: LessonView, answers: FirstAnswers): CourseProgress {
+function withPlace(
+  { lesson, course }: PlaygroundState,
+  told: LessonView,
+  answers: FirstAnswers,
+): CourseProgress {
   if (!isOfCourse(told.name)) return course;
   const isEnd = told.beat + 1 === told.beats && told.phase === 'standing';
-  const isThere = lesson?.name === told.name && lesson.beat === told.beat && (!isEnd || lesson.phase === 'standing');
+  const isThere =
+    lesson?.name === told.name &&
+    lesson.beat === told.beat &&
+    (!isEnd || lesson.phase === 'standing');
   const placed = isThere ? course : withStep(course, told.name, told.beat, isEnd);
   return Object.keys(answers).length === 0 && course.lessons[told.name]?.answers === undefined
     ? placed
@@ -115,7 +171,8 @@ function withPlace({ lesson, course }: PlaygroundState, told: LessonView, answer
 
 /** Panels are as a lesson wants them whenever it says so anew. */
 function withLesson(state: PlaygroundState, told: LessonView | 'none'): PlaygroundState {
-  if (told === 'none') return { ...state, lesson: undefined, lessonPanels: {}, firstAnswers: {}, hands: [] };
+  if (told === 'none')
+    return { ...state, lesson: undefined, lessonPanels: {}, firstAnswers: {}, hands: [] };
   const { lesson } = state;
   const isSame = lesson?.name === told.name && lesson.panels.join() === told.panels.join();
   const answers = firstAnswers(state, told);
@@ -139,18 +196,26 @@ function withTakeover(state: PlaygroundState, told: TakeoverView | 'none'): Play
 
 /** Whether another branch of the run is shown from now on: its past is another one. */
 const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Update): boolean => {
-  const [before, now] = [known, branches ?? known].map((all) => all.find(({ current }) => current)?.id);
+  const [before, now] = [known, branches ?? known].map(
+    (all) => all.find(({ current }) => current)?.id,
+  );
   return before !== undefined && before !== now;
 };
 
 /** The state after an update. A new run (another generation) begins with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
-  const fresh = state.frame !== undefined && state.frame.run.generation !== update.frame.run.generation;
+  const fresh =
+    state.frame !== undefined && state.frame.run.generation !== update.frame.run.generation;
   const frame = keepUnchanged(state.frame, update.frame);
   const before = fresh || update.feedReset ? [] : state.feed;
   // What is looked at again teaches nothing new.
-  const seen = update.feedReset ? state.preferences.seen : withFacts(state.preferences.seen, update.feed, update.frame.partition);
-  const noticed = update.notices.map((notice, at) => ({ id: (state.notices.at(-1)?.id ?? 0) + 1 + at, notice }));
+  const seen = update.feedReset
+    ? state.preferences.seen
+    : withFacts(state.preferences.seen, update.feed, update.frame.partition);
+  const noticed = update.notices.map((notice, at) => ({
+    id: (state.notices.at(-1)?.id ?? 0) + 1 + at,
+    notice,
+  }));
   const next: PlaygroundState = {
     ...state,
     phase: 'ready',
@@ -162,19 +227,30 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     stopped: update.stopped ?? (frame.playing || frame.looking ? undefined : state.stopped),
     feed: update.feed.length === 0 ? before : [...before, ...update.feed].slice(-FEED_MAX),
     tape: update.tape ?? (fresh ? [] : state.tape),
-    notices: withNoticed(fresh ? state.notices.filter(({ notice }) => !isOfRun(notice)) : state.notices, noticed),
-    preferences: seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
+    notices: withNoticed(
+      fresh ? state.notices.filter(({ notice }) => !isOfRun(notice)) : state.notices,
+      noticed,
+    ),
+    preferences:
+      seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
     needsTime: state.needsTime && !frame.playing,
     // A command that was taken back is none that was given.
-    lastCommand: update.notices.some(({ type }) => type === 'undone') ? undefined : state.lastCommand,
+    lastCommand: update.notices.some(({ type }) => type === 'undone')
+      ? undefined
+      : state.lastCommand,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
     choosing: fresh ? undefined : state.choosing,
     decided: fresh || isOtherBranch(state, update) ? undefined : state.decided,
     menu: fresh ? undefined : state.menu,
-    terminals: withPrompts(fresh ? withEnded(state.terminals) : state.terminals, frame.members[0]?.name),
+    terminals: withPrompts(
+      fresh ? withEnded(state.terminals) : state.terminals,
+      frame.members[0]?.name,
+    ),
     requests: fresh ? [] : state.requests,
     data: fresh ? { ...state.data, member: undefined, runs: [] } : state.data,
-    endpoint: frame.members.some((member) => member.name === state.endpoint) ? state.endpoint : undefined,
+    endpoint: frame.members.some((member) => member.name === state.endpoint)
+      ? state.endpoint
+      : undefined,
   };
   const taught = update.lesson === undefined ? next : withLesson(next, update.lesson);
   const taken = update.takeover === undefined ? taught : withTakeover(taught, update.takeover);

@@ -7,7 +7,10 @@ import type { Frame } from '#protocol/frame.ts';
 
 export interface VirtualClock {
   /** A frame arrived, at `wall` (ms). */
-  readonly anchor: (frame: Pick<Frame, 'now' | 'rate' | 'until' | 'playing' | 'run'>, wall: number) => void;
+  readonly anchor: (
+    frame: Pick<Frame, 'now' | 'rate' | 'until' | 'playing' | 'run'>,
+    wall: number,
+  ) => void;
   /** Calls a listener after each frame that arrives, for as long as the clock lives. */
   readonly onAnchor: (listener: () => void) => void;
   /** The virtual instant (µs) to draw at `wall` (ms). */
@@ -30,7 +33,8 @@ export function createVirtualClock(): VirtualClock {
   };
   return {
     anchor: (frame, wall) => {
-      if (frame.run.generation !== from.generation || frame.now + 1_000_000 < shown) shown = frame.now;
+      if (frame.run.generation !== from.generation || frame.now + 1_000_000 < shown)
+        shown = frame.now;
       from = {
         now: frame.now,
         rate: frame.playing ? frame.rate : 0,

@@ -4,7 +4,13 @@
  */
 
 import { endpointOf } from '#base/text/member-urls.ts';
-import { between, pause, until, SECOND, type GuidedStep } from '#analysis/chaos/fault-plans/guided-faults.ts';
+import {
+  between,
+  pause,
+  until,
+  SECOND,
+  type GuidedStep,
+} from '#analysis/chaos/fault-plans/guided-faults.ts';
 import type { Prng } from '#base/prng.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
@@ -13,7 +19,8 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 
-const led = (sim: Simulator): GuidedStep => until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
+const led = (sim: Simulator): GuidedStep =>
+  until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
 const alone = (slot: SimMember, slots: readonly SimMember[]): Command => ({
   type: 'partition',
   sides: [[slot.name], slots.filter((s) => s !== slot).map((s) => s.name)],
@@ -23,9 +30,13 @@ const isAnswering = (sim: Simulator, from: SimMember, to: SimMember): boolean =>
     .entries()
     .some(
       ({ item }) =>
-        item.type === 'peer' && item.flight.kind === 'MsgAppResp' && item.flight.from === from.actor && item.flight.to === to.actor,
+        item.type === 'peer' &&
+        item.flight.kind === 'MsgAppResp' &&
+        item.flight.from === from.actor &&
+        item.flight.to === to.actor,
     );
-const draw = (random: Prng, slots: readonly SimMember[]): SimMember | undefined => slots[random.nextBelow(Math.max(1, slots.length))];
+const draw = (random: Prng, slots: readonly SimMember[]): SimMember | undefined =>
+  slots[random.nextBelow(Math.max(1, slots.length))];
 
 /**
  * A follower is cut off for some election timeouts, comes back, and no other fault is added: its return must not depose
@@ -52,7 +63,8 @@ export function* isolatedLeader(sim: Simulator, random: Prng): Generator<GuidedS
     yield led(sim);
     yield pause(between(random, SECOND, 3 * SECOND));
     const leader = leaderSimMember(sim.core);
-    if (leader !== undefined) yield pause(between(random, 12 * SECOND, 14 * SECOND), alone(leader, sim.core.slots));
+    if (leader !== undefined)
+      yield pause(between(random, 12 * SECOND, 14 * SECOND), alone(leader, sim.core.slots));
   }
 }
 
@@ -83,7 +95,9 @@ export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep
   yield until(
     () => voters() <= before - 2,
     SECOND,
-    ...toRemove.map((slot, i) => operator(leader, `remover${i}`, 'member', 'remove', slot.status?.id.toString(16) ?? '')),
+    ...toRemove.map((slot, i) =>
+      operator(leader, `remover${i}`, 'member', 'remove', slot.status?.id.toString(16) ?? ''),
+    ),
   );
   yield pause(between(random, 5 * SECOND, 10 * SECOND), alone(leader, sim.core.slots));
   yield pause(SECOND, { type: 'heal' });
@@ -101,10 +115,18 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
     yield pause(between(random, SECOND, 2 * SECOND));
     const at = slots.findIndex((s) => s === leaderSimMember(sim.core));
     // Clients go on at the next endpoint: those of `left` come to `behind`.
-    const [leader, left, behind] = [slots[at], slots[(at + 1) % slots.length], slots[(at + 2) % slots.length]];
+    const [leader, left, behind] = [
+      slots[at],
+      slots[(at + 1) % slots.length],
+      slots[(at + 2) % slots.length],
+    ];
     if (leader === undefined || left === undefined || behind === undefined) continue;
     const start = leader.status?.applied ?? 0;
-    yield until(() => (leader.status?.applied ?? 0) > start + 100, 20 * SECOND, alone(behind, slots));
+    yield until(
+      () => (leader.status?.applied ?? 0) > start + 100,
+      20 * SECOND,
+      alone(behind, slots),
+    );
     // Its first answer says how far behind it is; what it is sent then is the snapshot.
     yield until(() => isAnswering(sim, behind, leader), 5 * SECOND, { type: 'heal' });
     const slow = { minMicros: 3 * SECOND, maxMicros: 3 * SECOND };
@@ -115,7 +137,11 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
       both: false,
       settings: { latency: slow },
     });
-    yield until(() => (behind.status?.firstIndex ?? 0) > start, 10 * SECOND, { type: 'kill', nodes: [left.name], powerLoss: false });
+    yield until(() => (behind.status?.firstIndex ?? 0) > start, 10 * SECOND, {
+      type: 'kill',
+      nodes: [left.name],
+      powerLoss: false,
+    });
     yield pause(4 * SECOND, { type: 'heal' }, { type: 'restart', nodes: [left.name] });
   }
 }
@@ -125,13 +151,21 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
  * while compactions pass them.
  */
 export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
-  const readers = [...sim.core.clients.values()].map(({ name }) => name).filter((name) => name.startsWith('watcher'));
+  const readers = [...sim.core.clients.values()]
+    .map(({ name }) => name)
+    .filter((name) => name.startsWith('watcher'));
   for (;;) {
     yield led(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
     const bandwidth = 2 ** (15 + random.nextBelow(3));
     const narrow = readers.flatMap((to) =>
-      sim.core.slots.map(({ name }): Command => ({ type: 'link', from: name, to, both: false, settings: { bandwidth } })),
+      sim.core.slots.map(({ name }): Command => ({
+        type: 'link',
+        from: name,
+        to,
+        both: false,
+        settings: { bandwidth },
+      })),
     );
     yield pause(between(random, 15 * SECOND, 25 * SECOND), ...narrow);
   }
@@ -149,18 +183,28 @@ export function* learningMember(sim: Simulator, random: Prng): Generator<GuidedS
   const number = sim.core.slots.length + 1;
   const name = `etcd-${number}`;
   const url = `http://127.0.0.1:${2280 + 100 * number}`;
-  yield pause(SECOND, operator(first, 'adder', 'member', 'add', name, '--learner', '--peer-urls', url));
+  yield pause(
+    SECOND,
+    operator(first, 'adder', 'member', 'add', name, '--learner', '--peer-urls', url),
+  );
   const learner = (): SimMember | undefined => sim.core.slots.find((s) => s.name === name);
-  yield until(() => (learner()?.status?.applied ?? 0) >= (first.status?.applied ?? Infinity) - 5, 10 * SECOND, {
-    type: 'start-member',
-    node: name,
-    changes: {},
-  });
+  yield until(
+    () => (learner()?.status?.applied ?? 0) >= (first.status?.applied ?? Infinity) - 5,
+    10 * SECOND,
+    {
+      type: 'start-member',
+      node: name,
+      changes: {},
+    },
+  );
   for (;;) {
     const leader = leaderSimMember(sim.core);
     const others = sim.core.slots.filter((s) => s !== leader && s.name !== name);
     if (leader !== undefined)
-      yield pause(between(random, 3 * SECOND, 5 * SECOND), { type: 'partition', sides: [[leader.name, name], others.map((s) => s.name)] });
+      yield pause(between(random, 3 * SECOND, 5 * SECOND), {
+        type: 'partition',
+        sides: [[leader.name, name], others.map((s) => s.name)],
+      });
     yield led(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
   }

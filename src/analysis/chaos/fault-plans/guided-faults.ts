@@ -23,14 +23,29 @@ export type GuidedPlan = (sim: Simulator, random: Prng) => Generator<GuidedStep,
 
 export const SECOND = 1_000_000;
 const never = (): boolean => false;
-export const pause = (micros: number, ...commands: readonly Command[]): GuidedStep => ({ commands, holds: never, micros });
-export const until = (holds: () => boolean, micros: number, ...commands: readonly Command[]): GuidedStep => ({ commands, holds, micros });
-export const between = (random: Prng, low: number, high: number): number => low + random.nextBelow(high - low + 1);
+export const pause = (micros: number, ...commands: readonly Command[]): GuidedStep => ({
+  commands,
+  holds: never,
+  micros,
+});
+export const until = (
+  holds: () => boolean,
+  micros: number,
+  ...commands: readonly Command[]
+): GuidedStep => ({ commands, holds, micros });
+export const between = (random: Prng, low: number, high: number): number =>
+  low + random.nextBelow(high - low + 1);
 
-const apart = (slots: readonly SimMember[]): Command => ({ type: 'partition', sides: slots.map((s) => [s.name]) });
+const apart = (slots: readonly SimMember[]): Command => ({
+  type: 'partition',
+  sides: slots.map((s) => [s.name]),
+});
 const together = (slots: readonly SimMember[], chosen: readonly SimMember[]): Command => ({
   type: 'partition',
-  sides: [chosen.map((s) => s.name), ...slots.filter((s) => !chosen.includes(s)).map((s) => [s.name])],
+  sides: [
+    chosen.map((s) => s.name),
+    ...slots.filter((s) => !chosen.includes(s)).map((s) => [s.name]),
+  ],
 });
 const leads = (slot: SimMember): boolean => slot.status?.role === 'leader';
 const termOf = (slot: SimMember): number => slot.status?.term ?? 0;
@@ -91,7 +106,11 @@ export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep,
     const shuffled = shuffle(slots, random);
     // The old leader's log may be ahead: as the second candidate it is voted for all the same.
     const others = shuffled.filter((s) => s !== leader);
-    const order = [...others.slice(0, 1), ...shuffled.filter((s) => s === leader), ...others.slice(1)];
+    const order = [
+      ...others.slice(0, 1),
+      ...shuffled.filter((s) => s === leader),
+      ...others.slice(1),
+    ];
     const [first, second, voter] = order;
     if (first === undefined || second === undefined || voter === undefined) return;
     // Nobody leads, so no vote is refused for a leader's sake.

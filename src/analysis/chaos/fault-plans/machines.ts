@@ -15,26 +15,42 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined => (list.length === 0 ? undefined : list[random.nextBelow(list.length)]);
+const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
+  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 const running = ({ core }: Simulator): readonly SimMember[] => core.slots.filter(isRunning);
 
 /** A process is to die when it comes to a named point. */
 export function crashPoint(sim: Simulator, random: Prng): readonly Command[] {
   const slot = pick(random, running(sim));
   const at = pick(random, CRASH_POINT_NAMES);
-  return slot === undefined || at === undefined ? [] : [{ type: 'kill', nodes: [slot.name], powerLoss: random.nextBelow(2) === 0, at }];
+  return slot === undefined || at === undefined
+    ? []
+    : [{ type: 'kill', nodes: [slot.name], powerLoss: random.nextBelow(2) === 0, at }];
 }
 
 /** A disk is full, or its flush fails, until it is mended. */
-export function failDisk(sim: Simulator, random: Prng, what: 'full' | 'failFsync'): readonly Command[] {
+export function failDisk(
+  sim: Simulator,
+  random: Prng,
+  what: 'full' | 'failFsync',
+): readonly Command[] {
   const slot = pick(random, running(sim));
-  return slot === undefined ? [] : [{ type: 'disk', nodes: [slot.name], settings: { [what]: true } }];
+  return slot === undefined
+    ? []
+    : [{ type: 'disk', nodes: [slot.name], settings: { [what]: true } }];
 }
 
 /** Disks that fail are mended, all of them. */
 export function healDisks({ core, options }: Simulator): readonly Command[] {
-  const failing = core.slots.filter(({ disk }) => disk.full || disk.failFsync).map(({ name }) => name);
-  const settings = { walLatency: options.walLatency, backendLatency: options.backendLatency, full: false, failFsync: false };
+  const failing = core.slots
+    .filter(({ disk }) => disk.full || disk.failFsync)
+    .map(({ name }) => name);
+  const settings = {
+    walLatency: options.walLatency,
+    backendLatency: options.backendLatency,
+    full: false,
+    failFsync: false,
+  };
   return failing.length === 0 ? [] : [{ type: 'disk', nodes: failing, settings }];
 }
 
@@ -59,13 +75,17 @@ export function flipBit(sim: Simulator, random: Prng): readonly Command[] {
     random,
     slots.filter((one) => one !== leader && one.life === 'up'),
   );
-  return slot === undefined ? [] : [{ type: 'disk', nodes: [slot.name], settings: { corrupt: 'random' } }];
+  return slot === undefined
+    ? []
+    : [{ type: 'disk', nodes: [slot.name], settings: { corrupt: 'random' } }];
 }
 
 /** Whether a member of the cluster has a damaged log. */
 export function hasDamaged({ core }: Simulator): boolean {
   const ids = new Set(leaderSimMember(core)?.cluster?.members.map(({ id }) => id));
-  return core.slots.some(({ disk, status }) => disk.isCorrupt && ids.has(status?.id.toString(16) ?? ''));
+  return core.slots.some(
+    ({ disk, status }) => disk.isCorrupt && ids.has(status?.id.toString(16) ?? ''),
+  );
 }
 
 /** A member that refused its damaged log is removed, so that it can be added again with an empty disk. */
@@ -73,7 +93,8 @@ export function giveUpDamaged(sim: Simulator): readonly Command[] {
   const leader = leaderSimMember(sim.core);
   const ids = new Set(leader?.cluster?.members.map(({ id }) => id));
   const damaged = sim.core.slots.find(
-    ({ disk, life, status }) => disk.isCorrupt && life === 'crashed' && ids.has(status?.id.toString(16) ?? ''),
+    ({ disk, life, status }) =>
+      disk.isCorrupt && life === 'crashed' && ids.has(status?.id.toString(16) ?? ''),
   );
   return leader === undefined || damaged === undefined
     ? []
@@ -86,7 +107,11 @@ export function slowness(sim: Simulator, random: Prng): readonly Command[] {
   const slot = pick(random, slots);
   const to = pick(random, slots);
   if (slot === undefined || to === undefined) return [];
-  const latency = { minMicros: 1000, maxMicros: [50_000, 400_000, 1_500_000][random.nextBelow(3)] ?? 50_000, spiky: true as const };
+  const latency = {
+    minMicros: 1000,
+    maxMicros: [50_000, 400_000, 1_500_000][random.nextBelow(3)] ?? 50_000,
+    spiky: true as const,
+  };
   const nodes = [slot.name];
   const dice = random.nextBelow(4);
   if (dice === 0) return [{ type: 'disk', nodes, settings: { walLatency: latency } }];
@@ -94,14 +119,18 @@ export function slowness(sim: Simulator, random: Prng): readonly Command[] {
   if (slot === to) return [];
   const bandwidth = 2 ** (13 + random.nextBelow(6));
   const settings = dice === 2 ? { latency } : { bandwidth };
-  return [{ type: 'link', from: slot.name, to: to.name, both: random.nextBelow(2) === 0, settings }];
+  return [
+    { type: 'link', from: slot.name, to: to.name, both: random.nextBelow(2) === 0, settings },
+  ];
 }
 
 /** One Raft message in flight is dropped, sent twice or held up. */
 export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
   const flights = sim.core.agenda
     .entries()
-    .flatMap(({ item }) => (item.type === 'peer' && item.flight.lost === undefined ? [item.flight] : []));
+    .flatMap(({ item }) =>
+      item.type === 'peer' && item.flight.lost === undefined ? [item.flight] : [],
+    );
   const flight = pick(random, flights);
   if (flight === undefined) return [];
   const event = flight.sent;
@@ -110,7 +139,9 @@ export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
   // etcd's streams are TCP: Raft's own messages may be made to come twice, a forwarded proposal would be done twice.
   if (dice === 1 && flight.kind === 'MsgProp') return [];
   if (dice === 1) return [{ type: 'message', event, action: 'duplicate', delayMicros: 0 }];
-  return [{ type: 'message', event, action: 'delay', delayMicros: 1000 * (1 + random.nextBelow(2000)) }];
+  return [
+    { type: 'message', event, action: 'delay', delayMicros: 1000 * (1 + random.nextBelow(2000)) },
+  ];
 }
 
 /** A member's clock runs at another rate, or jumps; or all are right again. */
@@ -119,7 +150,10 @@ export function clock(sim: Simulator, random: Prng, rateMax: number): readonly C
   if (slot === undefined) return [];
   const dice = random.nextBelow(4);
   if (dice === 0) return [{ type: 'clock', nodes: ['all'], rate: 1 }];
-  if (dice === 1) return [{ type: 'clock', nodes: [slot.name], jumpMicros: 1000 * (random.nextBelow(20_000) - 10_000) }];
+  if (dice === 1)
+    return [
+      { type: 'clock', nodes: [slot.name], jumpMicros: 1000 * (random.nextBelow(20_000) - 10_000) },
+    ];
   const rates = [1 / rateMax, 0.9, 1.1, rateMax].map((rate) => Math.round(rate * 100) / 100);
   return [{ type: 'clock', nodes: [slot.name], rate: pick(random, rates) ?? 1 }];
 }
@@ -136,7 +170,8 @@ export function clientFault(sim: Simulator, random: Prng): readonly Command[] {
   const { clients, slots } = sim.core;
   const load = [...clients.values()].filter((client) => loadOf(client) !== undefined);
   const frozen = load.filter((client) => client.frozen);
-  if (frozen.length > 0 && random.nextBelow(2) === 0) return [{ type: 'thaw', nodes: frozen.map(({ name }) => name) }];
+  if (frozen.length > 0 && random.nextBelow(2) === 0)
+    return [{ type: 'thaw', nodes: frozen.map(({ name }) => name) }];
   const client = pick(random, load);
   const slot = pick(random, slots);
   const process = client === undefined ? undefined : loadOf(client);
@@ -153,11 +188,14 @@ export function clientFault(sim: Simulator, random: Prng): readonly Command[] {
       ];
     }
     default:
-      return [{ type: 'link', from: client.name, to: slot.name, both: true, settings: { cut: true } }];
+      return [
+        { type: 'link', from: client.name, to: slot.name, both: true, settings: { cut: true } },
+      ];
   }
 }
 
-const loadOf = ({ processes }: ClientActor) => [...processes.values()].find(({ argv }) => LOAD.has(argv[0] ?? ''));
+const loadOf = ({ processes }: ClientActor) =>
+  [...processes.values()].find(({ argv }) => LOAD.has(argv[0] ?? ''));
 
 /** What an operator does now and then: defragments a member. */
 export function maintenance(sim: Simulator, random: Prng): readonly Command[] {

@@ -10,7 +10,11 @@ import {
   slowReader,
   twoRemovals,
 } from '#analysis/chaos/fault-plans/guided-breaks.ts';
-import { doubleVote, figureEight, type GuidedPlan } from '#analysis/chaos/fault-plans/guided-faults.ts';
+import {
+  doubleVote,
+  figureEight,
+  type GuidedPlan,
+} from '#analysis/chaos/fault-plans/guided-faults.ts';
 import {
   clientFault,
   clock,
@@ -174,10 +178,22 @@ export const EVERY_FAULT: FaultMix = {
 };
 
 /** What chance seldom brings about: snapshots and changes of the membership with deaths in their midst. */
-export const SELDOM_FAULTS: FaultMix = { ...NONE, name: 'seldom', pauseMs: 50, clockRateMax: SELDOM_CLOCK_RATE_MAX, plan: seldom };
+export const SELDOM_FAULTS: FaultMix = {
+  ...NONE,
+  name: 'seldom',
+  pauseMs: 50,
+  clockRateMax: SELDOM_CLOCK_RATE_MAX,
+  plan: seldom,
+};
 
 /** Every crash point and every seldom fault in its turn. */
-export const POINTS_MIX: FaultMix = { ...NONE, name: 'points', pauseMs: 50, clockRateMax: SELDOM_CLOCK_RATE_MAX, plan: points };
+export const POINTS_MIX: FaultMix = {
+  ...NONE,
+  name: 'points',
+  pauseMs: 50,
+  clockRateMax: SELDOM_CLOCK_RATE_MAX,
+  plan: points,
+};
 
 export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   default: DEFAULT_MIX,
@@ -185,7 +201,16 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   seldom: SELDOM_FAULTS,
   points: POINTS_MIX,
   /** Elections all the time, by members that come back the moment after they voted. */
-  votes: { ...NONE, name: 'votes', quietMs: [5, 120], timeout: 10, blink: 10, oneWayCut: 1, heal: 2, restart: 4 },
+  votes: {
+    ...NONE,
+    name: 'votes',
+    quietMs: [5, 120],
+    timeout: 10,
+    blink: 10,
+    oneWayCut: 1,
+    heal: 2,
+    restart: 4,
+  },
   /** Slow disks and losses of power. */
   power: {
     ...NONE,
@@ -215,7 +240,12 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   /** Figure 8 of the paper; values so large that one message carries one entry. */
   'figure-8': { ...NONE, name: 'figure-8', valueBytes: 1_100_000, pauseMs: 700, plan: figureEight },
   'double-vote': { ...NONE, name: 'double-vote', plan: doubleVote },
-  'returning-member': { ...NONE, name: 'returning-member', plan: returningMember, disruption: true },
+  'returning-member': {
+    ...NONE,
+    name: 'returning-member',
+    plan: returningMember,
+    disruption: true,
+  },
   'isolated-leader': { ...NONE, name: 'isolated-leader', plan: isolatedLeader },
   'two-removals': { ...NONE, name: 'two-removals', plan: twoRemovals },
   'learning-member': { ...NONE, name: 'learning-member', plan: learningMember },
@@ -225,7 +255,8 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   restarts: { ...NONE, name: 'restarts', quietMs: [200, 2500], kill: 4, powerLoss: 3, restart: 12 },
 };
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined => (list.length === 0 ? undefined : list[random.nextBelow(list.length)]);
+const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
+  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 
 /** How long to wait before the next fault, µs. */
 export function quietMicros(mix: FaultMix, random: Prng): number {
@@ -238,19 +269,32 @@ export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly
   const { slots } = sim.core;
   const up = slots.filter((s) => s.life === 'up');
   const running = slots.filter((s) => s.life === 'up' || s.life === 'frozen');
-  const on = (list: readonly SimMember[], make: (nodes: readonly string[]) => Command): readonly Command[] => {
+  const on = (
+    list: readonly SimMember[],
+    make: (nodes: readonly string[]) => Command,
+  ): readonly Command[] => {
     const slot = pick(random, list);
     return slot === undefined ? [] : [make([slot.name])];
   };
   const faults: readonly (readonly [number, () => readonly Command[]])[] = [
     [mix.kill, () => on(running, (nodes) => ({ type: 'kill', nodes, powerLoss: false }))],
     [mix.powerLoss, () => on(running, (nodes) => ({ type: 'kill', nodes, powerLoss: true }))],
-    [mix.blackout, () => (running.length === 0 ? [] : [{ type: 'kill', nodes: running.map((s) => s.name), powerLoss: true }])],
+    [
+      mix.blackout,
+      () =>
+        running.length === 0
+          ? []
+          : [{ type: 'kill', nodes: running.map((s) => s.name), powerLoss: true }],
+    ],
     [
       mix.restart,
       () =>
         on(
-          slots.filter((s) => s.life === 'dead' || (s.life === 'crashed' && !s.disk.full && !s.disk.failFsync && !s.disk.isCorrupt)),
+          slots.filter(
+            (s) =>
+              s.life === 'dead' ||
+              (s.life === 'crashed' && !s.disk.full && !s.disk.failFsync && !s.disk.isCorrupt),
+          ),
           (nodes) => ({ type: 'restart', nodes }),
         ),
     ],
@@ -269,7 +313,11 @@ export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly
     [mix.lossy, () => link(slots, random, { loss: 0.3, duplicate: 0.2, reorder: 0.3 })],
     [mix.timeout, () => on(up, (nodes) => ({ type: 'timeout', nodes }))],
     [mix.blink, () => blink(up, random)],
-    [mix.slowDisk, () => on(slots, (nodes) => ({ type: 'disk', nodes, settings: { walLatency: slowness(random) } }))],
+    [
+      mix.slowDisk,
+      () =>
+        on(slots, (nodes) => ({ type: 'disk', nodes, settings: { walLatency: slowness(random) } })),
+    ],
     [mix.transfer, () => transfer(sim, random)],
     // An operator with a damaged member replaces that one first: another removal might leave no quorum of sound ones.
     [mix.reconfigure, () => (hasDamaged(sim) ? giveUpDamaged(sim) : changeMembership(sim, random))],
@@ -304,12 +352,16 @@ function transfer(sim: Simulator, random: Prng): readonly Command[] {
   const leader = leaderSimMember(sim.core);
   const others = sim.core.slots.filter((s) => s !== leader);
   const target = pick(random, others)?.status?.id;
-  return leader === undefined || target === undefined ? [] : operator(sim, leader, 'move-leader', target.toString(16));
+  return leader === undefined || target === undefined
+    ? []
+    : operator(sim, leader, 'move-leader', target.toString(16));
 }
 
 function partition(slots: readonly SimMember[], random: Prng): readonly Command[] {
   const side = slots.filter(() => random.nextBelow(2) === 0).map((s) => s.name);
-  return side.length === 0 || side.length === slots.length ? [] : [{ type: 'partition', sides: [side] }];
+  return side.length === 0 || side.length === slots.length
+    ? []
+    : [{ type: 'partition', sides: [side] }];
 }
 
 function link(

@@ -4,11 +4,21 @@
  * some unseen for hundreds of seeds.
  */
 
-import { between, pause, until, SECOND, type GuidedStep } from '#analysis/chaos/fault-plans/guided-faults.ts';
+import {
+  between,
+  pause,
+  until,
+  SECOND,
+  type GuidedStep,
+} from '#analysis/chaos/fault-plans/guided-faults.ts';
 import { flipBit, giveUpDamaged, hasDamaged } from '#analysis/chaos/fault-plans/machines.ts';
 import { changeMembership, operator } from '#analysis/chaos/fault-plans/membership.ts';
 import { disturb, leftBehind, mend, CALM_MICROS } from '#analysis/chaos/fault-plans/rare-faults.ts';
-import { CRASH_POINTS, CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
+import {
+  CRASH_POINTS,
+  CRASH_POINT_NAMES,
+  type CrashPoint,
+} from '#etcd/server/contract/crash-points.ts';
 import type { Prng } from '#base/prng.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
@@ -24,9 +34,12 @@ const LOOKS_WITHOUT_LEADER = 4;
 /** Virtual time within which a point that is armed is come to, µs. */
 const POINT_MICROS = 4 * SECOND;
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined => (list.length === 0 ? undefined : list[random.nextBelow(list.length)]);
-const up = ({ core }: Simulator): readonly SimMember[] => core.slots.filter(({ life }) => life === 'up');
-const followers = (sim: Simulator): readonly SimMember[] => up(sim).filter((slot) => slot !== leaderSimMember(sim.core));
+const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
+  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
+const up = ({ core }: Simulator): readonly SimMember[] =>
+  core.slots.filter(({ life }) => life === 'up');
+const followers = (sim: Simulator): readonly SimMember[] =>
+  up(sim).filter((slot) => slot !== leaderSimMember(sim.core));
 
 const deathOf = (slot: SimMember, at: CrashPoint, random: Prng): Command => ({
   type: 'kill',
@@ -54,13 +67,19 @@ function* diesInChange(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   yield pause(CALM_MICROS);
   const slot = pick(random, up(sim));
   if (slot === undefined) return;
-  yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...changeMembership(sim, random));
+  yield until(
+    () => slot.life === 'dead',
+    POINT_MICROS,
+    deathOf(slot, at, random),
+    ...changeMembership(sim, random),
+  );
 }
 
 /** An assertion fails in a member. */
 function* failsAssertion(sim: Simulator, random: Prng): Steps {
   const slot = pick(random, up(sim));
-  if (slot !== undefined) yield pause(between(random, SECOND / 2, SECOND), { type: 'crash', nodes: [slot.name] });
+  if (slot !== undefined)
+    yield pause(between(random, SECOND / 2, SECOND), { type: 'crash', nodes: [slot.name] });
 }
 
 /** All machines lose power at once. */
@@ -76,7 +95,8 @@ function* flips(sim: Simulator, random: Prng): Steps {
   if (nodes === undefined) return;
   yield pause(SECOND, ...flip, { type: 'kill', nodes, powerLoss: false });
   yield pause(CALM_MICROS, ...mend(sim));
-  for (let tries = 3; hasDamaged(sim) && tries > 0; tries--) yield pause(2 * SECOND, ...giveUpDamaged(sim));
+  for (let tries = 3; hasDamaged(sim) && tries > 0; tries--)
+    yield pause(2 * SECOND, ...giveUpDamaged(sim));
 }
 
 /** Somebody is alone for so long that its clients' watches end for want of a leader. */
@@ -120,7 +140,8 @@ export function* points(sim: Simulator, random: Prng): Steps {
   for (;;) {
     for (const tell of shuffled(SCRIPTS, random)) {
       yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...mend(sim));
-      if (random.nextBelow(3) === 0) yield pause(between(random, 0, SECOND / 2), ...disturb(sim, random));
+      if (random.nextBelow(3) === 0)
+        yield pause(between(random, 0, SECOND / 2), ...disturb(sim, random));
       yield* tell(sim, random);
       yield pause(between(random, SECOND / 10, SECOND), ...mend(sim));
     }

@@ -4,10 +4,27 @@
  * deaths in the middle of a change of the membership.
  */
 
-import { between, pause, until, SECOND, type GuidedStep } from '#analysis/chaos/fault-plans/guided-faults.ts';
-import { clientFault, clock, maintenance, oneMessage, slowness, timers } from '#analysis/chaos/fault-plans/machines.ts';
+import {
+  between,
+  pause,
+  until,
+  SECOND,
+  type GuidedStep,
+} from '#analysis/chaos/fault-plans/guided-faults.ts';
+import {
+  clientFault,
+  clock,
+  maintenance,
+  oneMessage,
+  slowness,
+  timers,
+} from '#analysis/chaos/fault-plans/machines.ts';
 import { changeMembership, startAdded } from '#analysis/chaos/fault-plans/membership.ts';
-import { CRASH_POINTS, CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
+import {
+  CRASH_POINTS,
+  CRASH_POINT_NAMES,
+  type CrashPoint,
+} from '#etcd/server/contract/crash-points.ts';
 import type { Prng } from '#base/prng.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
@@ -25,7 +42,8 @@ export const CALM_MICROS = 6 * SECOND;
 /** Clocks run at most so many times as fast, or as slow. */
 export const SELDOM_CLOCK_RATE_MAX = 1.2;
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined => (list.length === 0 ? undefined : list[random.nextBelow(list.length)]);
+const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
+  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 const pointsOf = (area: (typeof CRASH_POINTS)[keyof typeof CRASH_POINTS]['area']) =>
   CRASH_POINT_NAMES.filter((name) => CRASH_POINTS[name].area === area);
 const SNAPSHOT_POINTS = pointsOf('snapshot');
@@ -39,7 +57,8 @@ const cluster = (sim: Simulator): readonly SimMember[] => {
 
 /** Everything is connected and in time, everybody who died runs. */
 export function mend(sim: Simulator): readonly Command[] {
-  const named = (life: SimMember['life']) => sim.core.slots.filter((slot) => slot.life === life).map(({ name }) => name);
+  const named = (life: SimMember['life']) =>
+    sim.core.slots.filter((slot) => slot.life === life).map(({ name }) => name);
   const dead = named('dead');
   const frozen = named('frozen');
   return [
@@ -84,7 +103,10 @@ export function* leftBehind(sim: Simulator, random: Prng, chosen?: CrashPoint): 
   const start = leader.status?.applied ?? 0;
   const others = sim.core.slots.filter((slot) => slot !== behind).map(({ name }) => name);
   const applied = (): number => leaderSimMember(sim.core)?.status?.applied ?? 0;
-  yield until(() => applied() > start + LEFT_BEHIND_ENTRIES, 20 * SECOND, { type: 'partition', sides: [[behind.name], others] });
+  yield until(() => applied() > start + LEFT_BEHIND_ENTRIES, 20 * SECOND, {
+    type: 'partition',
+    sides: [[behind.name], others],
+  });
   const nodes = [behind.name];
   yield until(
     () => behind.life === 'dead',
@@ -105,7 +127,9 @@ function* changes(sim: Simulator, random: Prng): Steps {
     );
     const at = pick(random, MEMBERSHIP_POINTS);
     const dies = random.nextBelow(2) === 0 && victim !== undefined && at !== undefined;
-    const death: readonly Command[] = dies ? [{ type: 'kill', nodes: [victim.name], powerLoss: random.nextBelow(2) === 0, at }] : [];
+    const death: readonly Command[] = dies
+      ? [{ type: 'kill', nodes: [victim.name], powerLoss: random.nextBelow(2) === 0, at }]
+      : [];
     yield pause(between(random, SECOND, 3 * SECOND), ...death, ...changeMembership(sim, random));
     yield pause(between(random, SECOND / 2, SECOND), ...mend(sim));
   }

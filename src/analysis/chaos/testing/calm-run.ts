@@ -20,7 +20,12 @@ export function calmRun(seed: number, micros: number): RunChecks {
 }
 
 /** The same of a cluster that breaks rules on purpose. @param halfway what is done to it in the middle */
-export function calmCluster(seed: number, micros: number, broken: readonly BrokenRule[], halfway: readonly SimCommand[] = []) {
+export function calmCluster(
+  seed: number,
+  micros: number,
+  broken: readonly BrokenRule[],
+  halfway: readonly SimCommand[] = [],
+) {
   const options = { ...defaultRunOptions('3.5'), broken };
   const host = createEtcdHost();
   const configs = memberConfigs(seed, options);
@@ -29,9 +34,15 @@ export function calmCluster(seed: number, micros: number, broken: readonly Broke
     host,
     options.profile,
   );
-  const sim = Simulator.begin({ spec: newRunSpec(seed, options), programs: LOAD_PROGRAMS, listener: checks.listener });
+  const sim = Simulator.begin({
+    spec: newRunSpec(seed, options),
+    programs: LOAD_PROGRAMS,
+    listener: checks.listener,
+  });
   checks.attach(sim);
-  const endpoints = configs.flatMap(({ clientUrls }) => clientUrls).map((url) => url.replace('http://', ''));
+  const endpoints = configs
+    .flatMap(({ clientUrls }) => clientUrls)
+    .map((url) => url.replace('http://', ''));
   const plan = {
     mix: 'put-delete-lease',
     clients: 4,

@@ -21,7 +21,8 @@ export interface SeedsResult {
 }
 
 /** Every fifth seed is calm enough for the cluster to accept changes of its membership. */
-const mixOf = (seed: number): FaultMix => (seed % 5 === 0 ? (FAULT_MIXES['membership'] ?? DEFAULT_MIX) : DEFAULT_MIX);
+const mixOf = (seed: number): FaultMix =>
+  seed % 5 === 0 ? (FAULT_MIXES['membership'] ?? DEFAULT_MIX) : DEFAULT_MIX;
 
 /** Test files of one worker share it, and some of them count the same run. */
 const results = new Map<string, ChaosResult>();
@@ -37,7 +38,13 @@ function runSeed(nodes: number, seed: number, mix: FaultMix, sink?: TraceSink): 
 }
 
 /** Runs the seeds `from` up to and with `to`. @param fixed takes the place of the seed's own mix */
-export function runSeeds(nodes: number, from: number, to: number, fixed?: FaultMix, sink?: TraceSink): SeedsResult {
+export function runSeeds(
+  nodes: number,
+  from: number,
+  to: number,
+  fixed?: FaultMix,
+  sink?: TraceSink,
+): SeedsResult {
   const violations: string[] = [];
   let acknowledged = 0;
   let changes = 0;
@@ -53,11 +60,16 @@ export function runSeeds(nodes: number, from: number, to: number, fixed?: FaultM
     joins += result.joins;
     installs += result.installs;
     for (const v of result.violations)
-      violations.push(`${violationText(v)}\n  npm run chaos -- --seeds ${seed}..${seed} --nodes ${nodes} --for 60s --mix ${mix.name}`);
+      violations.push(
+        `${violationText(v)}\n  npm run chaos -- --seeds ${seed}..${seed} --nodes ${nodes} --for 60s --mix ${mix.name}`,
+      );
   }
   return { violations, acknowledged, changes, transfers, joins, installs };
 }
 
 /** Blocks of twenty seeds, each a test. */
 export const blocksOf = (from: number, to: number): readonly (readonly [number, number])[] =>
-  Array.from({ length: Math.ceil((to - from + 1) / 20) }, (_, i) => [from + 20 * i, Math.min(to, from + 20 * i + 19)] as const);
+  Array.from(
+    { length: Math.ceil((to - from + 1) / 20) },
+    (_, i) => [from + 20 * i, Math.min(to, from + 20 * i + 19)] as const,
+  );

@@ -3,7 +3,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import { checkLeases } from '#analysis/checker/guarantees/leases.ts';
-import type { Answer, History, Operation, Watch, WatchAnswer } from '#analysis/checker/history/operations.ts';
+import type {
+  Answer,
+  History,
+  Operation,
+  Watch,
+  WatchAnswer,
+} from '#analysis/checker/history/operations.ts';
 import { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { calmRun } from '#analysis/chaos/testing/calm-run.ts';
@@ -26,16 +32,22 @@ function must<T>(value: T | undefined, what: string): T {
 }
 
 /** The history with one operation replaced. */
-const withOperation = (of: (op: Operation) => boolean, change: (op: Operation) => Operation): History => {
+const withOperation = (
+  of: (op: Operation) => boolean,
+  change: (op: Operation) => Operation,
+): History => {
   const op = must(sound.operations.find(of), 'such operation');
   return { ...sound, operations: sound.operations.map((one) => (one === op ? change(one) : one)) };
 };
 const withAnswer = (op: Operation, change: (answer: Answer) => Answer): Operation =>
-  op.outcome.type === 'ok' ? { ...op, outcome: { type: 'ok', answer: change(op.outcome.answer) } } : op;
+  op.outcome.type === 'ok'
+    ? { ...op, outcome: { type: 'ok', answer: change(op.outcome.answer) } }
+    : op;
 
 const isOk = (op: Operation): boolean => op.outcome.type === 'ok';
 const actionsOf = (op: Operation) => (op.request.type === 'txn' ? op.request.success : []);
-const isPut = (op: Operation): boolean => isOk(op) && actionsOf(op).length === 1 && actionsOf(op)[0]?.type === 'put';
+const isPut = (op: Operation): boolean =>
+  isOk(op) && actionsOf(op).length === 1 && actionsOf(op)[0]?.type === 'put';
 const isGet = (op: Operation, serializable: boolean): boolean =>
   isOk(op) &&
   op.request.type === 'txn' &&
@@ -43,14 +55,18 @@ const isGet = (op: Operation, serializable: boolean): boolean =>
   actionsOf(op)[0]?.type === 'range' &&
   readsSomething(op);
 const readsSomething = ({ outcome }: Operation): boolean =>
-  outcome.type === 'ok' && outcome.answer.type === 'txn' && outcome.answer.results.some((r) => r.type === 'range' && r.kvs.length > 0);
+  outcome.type === 'ok' &&
+  outcome.answer.type === 'txn' &&
+  outcome.answer.results.some((r) => r.type === 'range' && r.kvs.length > 0);
 
 const otherValue = (answer: Answer): Answer =>
   answer.type !== 'txn'
     ? answer
     : {
         ...answer,
-        results: answer.results.map((r) => (r.type === 'range' ? { ...r, kvs: r.kvs.map((kv) => ({ ...kv, value: 'spoilt' })) } : r)),
+        results: answer.results.map((r) =>
+          r.type === 'range' ? { ...r, kvs: r.kvs.map((kv) => ({ ...kv, value: 'spoilt' })) } : r,
+        ),
       };
 const earlier = (answer: Answer): Answer => ({ ...answer, revision: answer.revision - 1 });
 
@@ -59,19 +75,32 @@ const withWatch = (
   change: (answers: readonly WatchAnswer[], watch: Watch) => readonly WatchAnswer[],
   fits: (watch: Watch) => boolean = () => true,
 ): History => {
-  const count = (watch: Watch): number => watch.answers.reduce((sum, { events }) => sum + events.length, 0);
+  const count = (watch: Watch): number =>
+    watch.answers.reduce((sum, { events }) => sum + events.length, 0);
   const [busiest] = sound.watches.filter(fits).toSorted((a, b) => count(b) - count(a));
   const watch = must(busiest, 'watch');
-  return { ...sound, watches: sound.watches.map((one) => (one === watch ? { ...one, answers: change(one.answers, one) } : one)) };
+  return {
+    ...sound,
+    watches: sound.watches.map((one) =>
+      one === watch ? { ...one, answers: change(one.answers, one) } : one,
+    ),
+  };
 };
-const busy = (answers: readonly WatchAnswer[]): number => answers.findIndex(({ events }, i) => i > 3 && events.length > 0);
+const busy = (answers: readonly WatchAnswer[]): number =>
+  answers.findIndex(({ events }, i) => i > 3 && events.length > 0);
 
 describe('a run without faults', () => {
   it('has nothing against it, and does everything that the checks look at', () => {
     expect(checkHistory(sound, checks.replay, '3.5')).toEqual([]);
     expect(checks.violations).toEqual([]);
     const kinds = new Set(sound.operations.filter(isOk).map(({ request }) => request.type));
-    expect([...kinds].toSorted()).toEqual(['compact', 'lease-grant', 'lease-renew', 'lease-revoke', 'txn']);
+    expect([...kinds].toSorted()).toEqual([
+      'compact',
+      'lease-grant',
+      'lease-renew',
+      'lease-revoke',
+      'txn',
+    ]);
     expect(sound.watches.length).toBeGreaterThanOrEqual(6);
   });
 });
@@ -96,16 +125,29 @@ describe("etcd's promises: a history that breaks one is found out", () => {
           (op) => withAnswer(op, otherValue),
         ),
     ],
-    ["a write that is answered with another's revision", 'linearizability', () => withOperation(isPut, (op) => withAnswer(op, earlier))],
+    [
+      "a write that is answered with another's revision",
+      'linearizability',
+      () => withOperation(isPut, (op) => withAnswer(op, earlier)),
+    ],
     [
       'an acknowledged write that nobody has',
       'linearizability',
-      () => withOperation(isPut, (op) => withAnswer(op, (answer) => ({ ...answer, revision: checks.replay.revision + 1 }))),
+      () =>
+        withOperation(isPut, (op) =>
+          withAnswer(op, (answer) => ({ ...answer, revision: checks.replay.revision + 1 })),
+        ),
     ],
     [
       'two writes of one revision',
       'one-revision',
-      () => ({ ...sound, operations: [...sound.operations, { ...must(sound.operations.find(isPut), 'put'), client: 'twin' }] }),
+      () => ({
+        ...sound,
+        operations: [
+          ...sound.operations,
+          { ...must(sound.operations.find(isPut), 'put'), client: 'twin' },
+        ],
+      }),
     ],
     [
       'a read of the past, long after newer writes were answered',
@@ -119,12 +161,24 @@ describe("etcd's promises: a history that breaks one is found out", () => {
     [
       'a write that shows before it is asked for',
       'linearizability',
-      () => withOperation(isPut, (op) => ({ ...op, client: 'late', invokedAt: 30_000_000, returnedAt: 30_001_000 })),
+      () =>
+        withOperation(isPut, (op) => ({
+          ...op,
+          client: 'late',
+          invokedAt: 30_000_000,
+          returnedAt: 30_001_000,
+        })),
     ],
     [
       'an answer before any member has applied it',
       'linearizability',
-      () => withOperation(isPut, (op) => ({ ...op, client: 'early', invokedAt: 1000, returnedAt: 2000 })),
+      () =>
+        withOperation(isPut, (op) => ({
+          ...op,
+          client: 'early',
+          invokedAt: 1000,
+          returnedAt: 2000,
+        })),
     ],
     [
       'a member that goes back in time for one client',
@@ -138,7 +192,10 @@ describe("etcd's promises: a history that breaks one is found out", () => {
     [
       'a revision that nobody asked for',
       'linearizability',
-      () => ({ ...sound, operations: sound.operations.filter((op) => op !== sound.operations.find(isPut)) }),
+      () => ({
+        ...sound,
+        operations: sound.operations.filter((op) => op !== sound.operations.find(isPut)),
+      }),
     ],
     [
       'a refusal as compacted before anybody compacted',
@@ -146,7 +203,12 @@ describe("etcd's promises: a history that breaks one is found out", () => {
       () =>
         withOperation(
           (op) => isOk(op) && pastOf(op) > 0,
-          (op) => ({ ...op, invokedAt: 1000, returnedAt: 2000, outcome: refusal(ERRORS.Compacted.message) }),
+          (op) => ({
+            ...op,
+            invokedAt: 1000,
+            returnedAt: 2000,
+            outcome: refusal(ERRORS.Compacted.message),
+          }),
         ),
     ],
     [
@@ -164,7 +226,11 @@ describe("etcd's promises: a history that breaks one is found out", () => {
         ),
     ],
   ];
-  const refusal = (message: string): Operation['outcome'] => ({ type: 'failed', code: 11, message });
+  const refusal = (message: string): Operation['outcome'] => ({
+    type: 'failed',
+    code: 11,
+    message,
+  });
   const pastOf = (op: Operation): number => {
     const [action] = actionsOf(op);
     return action?.type === 'range' ? action.revision : 0;
@@ -173,8 +239,15 @@ describe("etcd's promises: a history that breaks one is found out", () => {
 
   it('an unanswered write explains its revision once, and not twice (a request applied twice)', () => {
     const put = must(sound.operations.findLast(isPut), 'put');
-    const open: Operation = { ...put, outcome: { type: 'unknown', message: 'given up' }, returnedAt: Infinity };
-    const history = { ...sound, operations: sound.operations.map((op) => (op === put ? open : op)) };
+    const open: Operation = {
+      ...put,
+      outcome: { type: 'unknown', message: 'given up' },
+      returnedAt: Infinity,
+    };
+    const history = {
+      ...sound,
+      operations: sound.operations.map((op) => (op === put ? open : op)),
+    };
     expect(found(history)).toEqual([]);
     const [action] = actionsOf(put);
     if (action?.type !== 'put') throw new Error('not a put');
@@ -182,7 +255,14 @@ describe("etcd's promises: a history that breaks one is found out", () => {
     const before = again.at(action.key, again.revision);
     const revision = again.revision + 1;
     const { key, value } = action;
-    const version = { key, value, create: before?.create ?? revision, mod: revision, version: (before?.version ?? 0) + 1, lease: 0n };
+    const version = {
+      key,
+      value,
+      create: before?.create ?? revision,
+      mod: revision,
+      version: (before?.version ?? 0) + 1,
+      lease: 0n,
+    };
     again.append(revision, [{ version, sub: 0, tombstone: false }], 40_000_000);
     expect(found(history, again)).toEqual(['linearizability']);
   });
@@ -207,10 +287,18 @@ const copyOf = (replay: ChangeLog): ChangeLog => {
 describe('leases', () => {
   /** Revisions in which a lease ended by itself. */
   const endings = () => {
-    const revoked = new Set(sound.operations.flatMap(({ request }) => (request.type === 'lease-revoke' ? [request.id] : [])));
+    const revoked = new Set(
+      sound.operations.flatMap(({ request }) =>
+        request.type === 'lease-revoke' ? [request.id] : [],
+      ),
+    );
     return checks.replay.steps.filter(({ changes }) => {
       const lease = changes[0]?.before?.lease ?? 0n;
-      return lease !== 0n && !revoked.has(lease) && changes.every(({ after, before }) => after === undefined && before?.lease === lease);
+      return (
+        lease !== 0n &&
+        !revoked.has(lease) &&
+        changes.every(({ after, before }) => after === undefined && before?.lease === lease)
+      );
     });
   };
 
@@ -219,8 +307,12 @@ describe('leases', () => {
     const lease = end.changes[0]?.before?.lease ?? 0n;
     const history = withOperation(
       ({ request, outcome }) =>
-        request.type === 'lease-grant' && outcome.type === 'ok' && outcome.answer.type === 'lease' && outcome.answer.id === lease,
-      (op) => withAnswer(op, (answer) => (answer.type === 'lease' ? { ...answer, ttl: 3600n } : answer)),
+        request.type === 'lease-grant' &&
+        outcome.type === 'ok' &&
+        outcome.answer.type === 'lease' &&
+        outcome.answer.id === lease,
+      (op) =>
+        withAnswer(op, (answer) => (answer.type === 'lease' ? { ...answer, ttl: 3600n } : answer)),
     );
     expect(found(history)).toContain('lease-floor');
   });
@@ -228,16 +320,29 @@ describe('leases', () => {
   it('a lease that ends without all of its keys is found out', () => {
     const ending = (gone: readonly string[]): ChangeLog => {
       const replay = new ChangeLog();
-      const version = (key: string, mod: number) => ({ key, value: key, create: mod, mod, version: 1, lease: 7n });
+      const version = (key: string, mod: number) => ({
+        key,
+        value: key,
+        create: mod,
+        mod,
+        version: 1,
+        lease: 7n,
+      });
       replay.append(2, [{ version: version('a', 2), sub: 0, tombstone: false }], 1);
       replay.append(3, [{ version: version('b', 3), sub: 0, tombstone: false }], 2);
-      const deletion = (key: string, sub: number) => ({ version: version(key, 4), sub, tombstone: true });
+      const deletion = (key: string, sub: number) => ({
+        version: version(key, 4),
+        sub,
+        tombstone: true,
+      });
       replay.append(4, gone.map(deletion), 3);
       return replay;
     };
     // Who put the keys does not matter here.
     const endings = (replay: ChangeLog) =>
-      checkLeases([], replay.steps.slice(2), replay, () => false).violations.map(({ property }) => property);
+      checkLeases([], replay.steps.slice(2), replay, () => false).violations.map(
+        ({ property }) => property,
+      );
     expect(endings(ending(['a', 'b']))).toEqual([]);
     expect(endings(ending(['a']))).toEqual(['lease-atomic']);
   });
@@ -248,18 +353,32 @@ describe('the nine rules of a watch', () => {
     [
       'filter: an event from outside of the range',
       'watch-filter',
-      () => withWatch((answers) => answers.map((a) => ({ ...a, events: a.events.map((e) => ({ ...e, kv: { ...e.kv, key: 'other' } })) }))),
+      () =>
+        withWatch((answers) =>
+          answers.map((a) => ({
+            ...a,
+            events: a.events.map((e) => ({ ...e, kv: { ...e.kv, key: 'other' } })),
+          })),
+        ),
     ],
     [
       'filter: a deletion that was filtered out',
       'watch-filter',
       () =>
         withWatch(
-          (answers) => answers.map((a) => ({ ...a, events: a.events.map((e) => ({ ...e, type: 'delete' as const })) })),
+          (answers) =>
+            answers.map((a) => ({
+              ...a,
+              events: a.events.map((e) => ({ ...e, type: 'delete' as const })),
+            })),
           (w) => w.noDelete,
         ),
     ],
-    ['ordered: answers that changed places', 'watch-ordered', () => withWatch((answers) => answers.toReversed())],
+    [
+      'ordered: answers that changed places',
+      'watch-ordered',
+      () => withWatch((answers) => answers.toReversed()),
+    ],
     [
       'unique: an answer that came twice',
       'watch-unique',
@@ -284,12 +403,21 @@ describe('the nine rules of a watch', () => {
       'bookmarkable: a notice before what it stands for',
       'watch-bookmarkable',
       () =>
-        withWatch((answers) => [{ at: answers[0]?.at ?? 0, revision: checks.replay.revision, events: [], fragment: false }, ...answers]),
+        withWatch((answers) => [
+          {
+            at: answers[0]?.at ?? 0,
+            revision: checks.replay.revision,
+            events: [],
+            fragment: false,
+          },
+          ...answers,
+        ]),
     ],
     [
       'resumable: the first event is left out',
       'watch-resumable',
-      () => withWatch((answers) => answers.slice(answers.findIndex((a) => a.events.length > 0) + 1)),
+      () =>
+        withWatch((answers) => answers.slice(answers.findIndex((a) => a.events.length > 0) + 1)),
     ],
     [
       'reliable: an event in the middle is left out',
@@ -304,7 +432,11 @@ describe('the nine rules of a watch', () => {
           (answers) =>
             answers.map((a) => ({
               ...a,
-              events: a.events.map((e) => (e.previous === undefined ? e : { ...e, previous: { ...e.previous, value: 'spoilt' } })),
+              events: a.events.map((e) =>
+                e.previous === undefined
+                  ? e
+                  : { ...e, previous: { ...e.previous, value: 'spoilt' } },
+              ),
             })),
           (w) => w.prevKv,
         ),
@@ -313,7 +445,12 @@ describe('the nine rules of a watch', () => {
       'is create: a change shown as a creation',
       'watch-is-create',
       () =>
-        withWatch((answers) => answers.map((a) => ({ ...a, events: a.events.map((e) => ({ ...e, kv: { ...e.kv, create: e.kv.mod } })) }))),
+        withWatch((answers) =>
+          answers.map((a) => ({
+            ...a,
+            events: a.events.map((e) => ({ ...e, kv: { ...e.kv, create: e.kv.mod } })),
+          })),
+        ),
     ],
   ];
   it.each(WATCHES)('%s: %s', (_, property, spoil) => expect(found(spoil())).toContain(property));

@@ -19,7 +19,12 @@ const FINDINGS_MAX = 100;
  * @param profile the modelled release: 3.4.23 has known defects of watches that are not held against it
  * @param clockRateMax the fastest clock of a member: leases end by their leader's
  */
-export function checkHistory(history: History, replay: ChangeLog, profile: string, clockRateMax = 1): readonly Violation[] {
+export function checkHistory(
+  history: History,
+  replay: ChangeLog,
+  profile: string,
+  clockRateMax = 1,
+): readonly Violation[] {
   const { operations, watches } = history;
   const claims = claimRevisions(operations, replay);
   const floors = floorsOf(operations);

@@ -20,7 +20,9 @@ interface LeaseHistory {
   readonly revocations: Operation[];
 }
 
-export function leaseHistories(operations: readonly Operation[]): ReadonlyMap<bigint, LeaseHistory> {
+export function leaseHistories(
+  operations: readonly Operation[],
+): ReadonlyMap<bigint, LeaseHistory> {
   const histories = new Map<bigint, LeaseHistory>();
   const historyOf = (id: bigint): LeaseHistory => {
     const known = histories.get(id);
@@ -31,8 +33,10 @@ export function leaseHistories(operations: readonly Operation[]): ReadonlyMap<bi
   };
   for (const op of operations) {
     const { request, outcome } = op;
-    if (request.type === 'lease-revoke' && outcome.type !== 'failed') historyOf(request.id).revocations.push(op);
-    else if (outcome.type === 'ok' && outcome.answer.type === 'lease') historyOf(outcome.answer.id).signs.push(op);
+    if (request.type === 'lease-revoke' && outcome.type !== 'failed')
+      historyOf(request.id).revocations.push(op);
+    else if (outcome.type === 'ok' && outcome.answer.type === 'lease')
+      historyOf(outcome.answer.id).signs.push(op);
   }
   return histories;
 }
@@ -45,8 +49,14 @@ function floorOf(
 ): { readonly until: number; readonly sign: Operation } | undefined {
   let best: { readonly until: number; readonly sign: Operation } | undefined;
   for (const sign of ofLease.signs) {
-    if (sign.invokedAt > before || sign.outcome.type !== 'ok' || sign.outcome.answer.type !== 'lease') continue;
-    const until = sign.invokedAt + (Number(sign.outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax;
+    if (
+      sign.invokedAt > before ||
+      sign.outcome.type !== 'ok' ||
+      sign.outcome.answer.type !== 'lease'
+    )
+      continue;
+    const until =
+      sign.invokedAt + (Number(sign.outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax;
     if (best === undefined || until > best.until) best = { until, sign };
   }
   return best;
@@ -72,7 +82,16 @@ function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): V
     const detail = `${name} was revoked, and at revision ${revision} ${left.join(', ')} still hung on it`;
     return left.length === 0
       ? []
-      : [{ property: 'lease-atomic', members: [name], index: 0, at: simTime(op.returnedAt), detail, events: [operationText(op)] }];
+      : [
+          {
+            property: 'lease-atomic',
+            members: [name],
+            index: 0,
+            at: simTime(op.returnedAt),
+            detail,
+            events: [operationText(op)],
+          },
+        ];
   });
 }
 
@@ -102,10 +121,18 @@ export function checkLeases(
     const shown = [`revision ${step.revision}: ${step.changes.map(changeText).join(', ')}`];
     if (keys.length !== step.changes.length) {
       const detail = `lease ${lease.toString(16)} ended with ${step.changes.length} of its ${keys.length} keys deleted in revision ${step.revision}`;
-      violations.push({ property: 'lease-atomic', members: [`lease ${lease.toString(16)}`], index: 0, at, detail, events: shown });
+      violations.push({
+        property: 'lease-atomic',
+        members: [`lease ${lease.toString(16)}`],
+        index: 0,
+        at,
+        detail,
+        events: shown,
+      });
     }
     const ofLease = histories.get(lease);
-    if (ofLease === undefined || ofLease.revocations.some(({ invokedAt }) => invokedAt <= step.at)) continue;
+    if (ofLease === undefined || ofLease.revocations.some(({ invokedAt }) => invokedAt <= step.at))
+      continue;
     const floor = floorOf(ofLease, step.at, clockRateMax);
     if (floor === undefined || step.at >= floor.until) continue;
     violations.push({

@@ -1,13 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
-import type { Action, ActionResult, Guard, Operation, TxnRequest, Version } from '#analysis/checker/history/operations.ts';
+import type {
+  Action,
+  ActionResult,
+  Guard,
+  Operation,
+  TxnRequest,
+  Version,
+} from '#analysis/checker/history/operations.ts';
 import { checkLinearizable } from '#analysis/checker/guarantees/linearizable.ts';
 import { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import { searchOrder, type Interval, type Model } from '#analysis/checker/guarantees/search.ts';
 import { evaluate, type KeyState } from '#analysis/checker/history/txn-model.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 
-const put = (key: string, value: string): Action => ({ type: 'put', key, value, lease: 0n, prevKv: false });
+const put = (key: string, value: string): Action => ({
+  type: 'put',
+  key,
+  value,
+  lease: 0n,
+  prevKv: false,
+});
 const get = (key: string): Action => ({
   type: 'range',
   range: { start: key, end: undefined },
@@ -16,8 +29,16 @@ const get = (key: string): Action => ({
   countOnly: false,
   keysOnly: false,
 });
-const remove = (key: string): Action => ({ type: 'delete', range: { start: key, end: undefined }, prevKv: false });
-const txn = (success: readonly Action[], guards: readonly Guard[] = [], failure: readonly Action[] = []): TxnRequest => ({
+const remove = (key: string): Action => ({
+  type: 'delete',
+  range: { start: key, end: undefined },
+  prevKv: false,
+});
+const txn = (
+  success: readonly Action[],
+  guards: readonly Guard[] = [],
+  failure: readonly Action[] = [],
+): TxnRequest => ({
   type: 'txn',
   guards,
   success,
@@ -26,7 +47,13 @@ const txn = (success: readonly Action[], guards: readonly Guard[] = [], failure:
 });
 
 /** A history in a few words: `[client, begin, end, action, what it showed]`; no end: its outcome is unknown. */
-type Line = readonly [client: string, from: number, to: number | undefined, action: Action, shown?: string | number | undefined];
+type Line = readonly [
+  client: string,
+  from: number,
+  to: number | undefined,
+  action: Action,
+  shown?: string | number | undefined,
+];
 
 function historyOf(lines: readonly Line[]): readonly Operation[] {
   return lines.map(([client, invokedAt, to, action, shown], call): Operation => {
@@ -46,16 +73,21 @@ function historyOf(lines: readonly Line[]): readonly Operation[] {
           ? { type: 'delete', deleted: Number(shown ?? 0), previous: [] }
           : { type: 'range', kvs, count: kvs.length, more: false };
     const common = { client, call, member: 1, request: txn([action]), invokedAt };
-    if (to === undefined) return { ...common, outcome: { type: 'unknown', message: '' }, returnedAt: Infinity };
+    if (to === undefined)
+      return { ...common, outcome: { type: 'unknown', message: '' }, returnedAt: Infinity };
     return {
       ...common,
-      outcome: { type: 'ok', answer: { type: 'txn', revision: 0, succeeded: true, results: [result] } },
+      outcome: {
+        type: 'ok',
+        answer: { type: 'txn', revision: 0, succeeded: true, results: [result] },
+      },
       returnedAt: to,
     };
   });
 }
 
-const verdict = (lines: readonly Line[]): string => checkLinearizable(historyOf(lines), { revisions: false }).type;
+const verdict = (lines: readonly Line[]): string =>
+  checkLinearizable(historyOf(lines), { revisions: false }).type;
 
 describe('hand-made histories without revisions', () => {
   it.each<readonly [string, readonly Line[]]>([
@@ -176,13 +208,24 @@ describe('hand-made histories without revisions', () => {
       call: 1,
       member: 1,
       request: txn([put('x', value)], [guard]),
-      outcome: { type: 'ok', answer: { type: 'txn', revision: 0, succeeded: true, results: [{ type: 'put', previous: undefined }] } },
+      outcome: {
+        type: 'ok',
+        answer: {
+          type: 'txn',
+          revision: 0,
+          succeeded: true,
+          results: [{ type: 'put', previous: undefined }],
+        },
+      },
       invokedAt: from,
       returnedAt: from + 10,
     });
-    const end = checkLinearizable([...historyOf([['i', 0, 5, put('x', '0')]]), swap('a', 10, '1'), swap('b', 12, '2')], {
-      revisions: false,
-    });
+    const end = checkLinearizable(
+      [...historyOf([['i', 0, 5, put('x', '0')]]), swap('a', 10, '1'), swap('b', 12, '2')],
+      {
+        revisions: false,
+      },
+    );
     expect(end).toMatchObject({
       type: 'violated',
       violation: { property: 'linearizability', members: [expect.stringMatching(/^[ab]#1$/)] },
@@ -193,7 +236,9 @@ describe('hand-made histories without revisions', () => {
   it('says that it gave up when its limit is reached', () => {
     const many = Array.from({ length: 12 }, (_, i): Line => [`c${i}`, 0, 100, put('x', `${i}`)]);
     const lines: readonly Line[] = [...many, ['r', 200, 300, get('x'), 'never']];
-    expect(checkLinearizable(historyOf(lines), { revisions: false, stepsMax: 1000 })).toMatchObject({ type: 'undecided' });
+    expect(checkLinearizable(historyOf(lines), { revisions: false, stepsMax: 1000 })).toMatchObject(
+      { type: 'undecided' },
+    );
   });
 });
 
@@ -201,7 +246,8 @@ describe('the search', () => {
   /** A register: an input sets it, or asks for it. */
   const register: Model<number, number | 'ask', number> = {
     initial: 0,
-    step: (state, input, output) => (input !== 'ask' ? input : output === undefined || output === state ? state : undefined),
+    step: (state, input, output) =>
+      input !== 'ask' ? input : output === undefined || output === state ? state : undefined,
     name: String,
   };
   type RegisterOp = Interval<number | 'ask', number>;
@@ -231,10 +277,17 @@ describe('the search', () => {
         const isOpen = random.nextBelow(6) === 0;
         const input = random.nextBelow(2) === 0 ? ('ask' as const) : 1 + random.nextBelow(3);
         const returnedAt = isOpen ? Infinity : invokedAt + random.nextBelow(8);
-        return { invokedAt, returnedAt, input, output: isOpen || input !== 'ask' ? undefined : random.nextBelow(4) };
+        return {
+          invokedAt,
+          returnedAt,
+          input,
+          output: isOpen || input !== 'ask' ? undefined : random.nextBelow(4),
+        };
       });
       const wanted = isOrderable(ops);
-      expect(searchOrder(ops, register).type, JSON.stringify(ops)).toBe(wanted ? 'ordered' : 'impossible');
+      expect(searchOrder(ops, register).type, JSON.stringify(ops)).toBe(
+        wanted ? 'ordered' : 'impossible',
+      );
       if (wanted) sound++;
     }
     expect(sound).toBeGreaterThan(500);
@@ -244,12 +297,25 @@ describe('the search', () => {
 
 describe('the search and the fast path, which trusts in revisions', () => {
   const KEYS = ['a', 'b', 'c'];
-  const pick = <T>(random: Prng, list: readonly [T, ...(readonly T[])]): T => list[random.nextBelow(list.length)] ?? list[0];
+  const pick = <T>(random: Prng, list: readonly [T, ...(readonly T[])]): T =>
+    list[random.nextBelow(list.length)] ?? list[0];
 
   function drawRequest(random: Prng, n: number): TxnRequest {
     const key = KEYS[random.nextBelow(3)] ?? 'a';
-    const list: Action = { type: 'range', range: { start: 'a', end: 'z' }, revision: 0, limit: 0, countOnly: false, keysOnly: false };
-    const guard: Guard = { key, target: 'mod', result: 'equal', wanted: BigInt(random.nextBelow(4)) };
+    const list: Action = {
+      type: 'range',
+      range: { start: 'a', end: 'z' },
+      revision: 0,
+      limit: 0,
+      countOnly: false,
+      keysOnly: false,
+    };
+    const guard: Guard = {
+      key,
+      target: 'mod',
+      result: 'equal',
+      wanted: BigInt(random.nextBelow(4)),
+    };
     return pick(random, [
       txn([put(key, `v${n}`)]),
       txn([get(key)]),
@@ -261,16 +327,23 @@ describe('the search and the fast path, which trusts in revisions', () => {
   }
 
   /** A store that answers at one moment between begin and end: a sound history and the order of its changes. */
-  function draw(random: Prng, count: number): { readonly operations: Operation[]; readonly replay: ChangeLog } {
+  function draw(
+    random: Prng,
+    count: number,
+  ): { readonly operations: Operation[]; readonly replay: ChangeLog } {
     const replay = new ChangeLog();
     const keys = new Map<string, Version>();
     const state: KeyState = {
       at: (key) => keys.get(key),
       range: ({ start, end }) =>
-        [...keys.values()].filter((kv) => (end === undefined ? kv.key === start : true)).sort((x, y) => (x.key < y.key ? -1 : 1)),
+        [...keys.values()]
+          .filter((kv) => (end === undefined ? kv.key === start : true))
+          .sort((x, y) => (x.key < y.key ? -1 : 1)),
       past: () => undefined,
     };
-    const moments = Array.from({ length: count }, () => 1 + random.nextBelow(1000)).sort((x, y) => x - y);
+    const moments = Array.from({ length: count }, () => 1 + random.nextBelow(1000)).sort(
+      (x, y) => x - y,
+    );
     const operations = moments.map((at, n): Operation => {
       const request = drawRequest(random, n);
       const revision = replay.revision + 1;
@@ -289,9 +362,21 @@ describe('the search and the fast path, which trusts in revisions', () => {
         }));
         replay.append(revision, shown, at);
       }
-      const common = { client: `c${n}`, call: n, member: 0, request, invokedAt: at - random.nextBelow(200) };
-      if (isLost) return { ...common, outcome: { type: 'unknown', message: '' }, returnedAt: Infinity };
-      const answer = { type: 'txn', revision: replay.revision, succeeded, results: results.flatMap((r) => r ?? []) } as const;
+      const common = {
+        client: `c${n}`,
+        call: n,
+        member: 0,
+        request,
+        invokedAt: at - random.nextBelow(200),
+      };
+      if (isLost)
+        return { ...common, outcome: { type: 'unknown', message: '' }, returnedAt: Infinity };
+      const answer = {
+        type: 'txn',
+        revision: replay.revision,
+        succeeded,
+        results: results.flatMap((r) => r ?? []),
+      } as const;
       return { ...common, outcome: { type: 'ok', answer }, returnedAt: at + random.nextBelow(200) };
     });
     return { operations: operations.toSorted((x, y) => x.invokedAt - y.invokedAt), replay };
@@ -303,7 +388,8 @@ describe('the search and the fast path, which trusts in revisions', () => {
     const op = operations[at];
     if (op?.outcome.type !== 'ok') return;
     const { answer } = op.outcome;
-    if (random.nextBelow(3) === 0) operations[at] = { ...op, invokedAt: op.invokedAt + 300, returnedAt: op.returnedAt + 300 };
+    if (random.nextBelow(3) === 0)
+      operations[at] = { ...op, invokedAt: op.invokedAt + 300, returnedAt: op.returnedAt + 300 };
     else {
       const revision = Math.max(1, answer.revision + (random.nextBelow(2) === 0 ? 1 : -1));
       operations[at] = { ...op, outcome: { type: 'ok', answer: { ...answer, revision } } };

@@ -6,10 +6,22 @@
 
 import type { SimTime } from '#base/brand.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import { operationName, type Answer, type Operation, type TxnRequest, type Version } from '#analysis/checker/history/operations.ts';
+import {
+  operationName,
+  type Answer,
+  type Operation,
+  type TxnRequest,
+  type Version,
+} from '#analysis/checker/history/operations.ts';
 import { changeText, operationText, versionText } from '#analysis/checker/history/text.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
-import { evaluate, isSameAnswer, isSameChanges, type KeyState, type ModelOutcome } from '#analysis/checker/history/txn-model.ts';
+import {
+  evaluate,
+  isSameAnswer,
+  isSameChanges,
+  type KeyState,
+  type ModelOutcome,
+} from '#analysis/checker/history/txn-model.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
 /** Which operation made which revision, and what was found against the others. */
@@ -22,12 +34,18 @@ export function stateAt(replay: ChangeLog, revision: number): KeyState {
   return {
     at: (key) => replay.at(key, revision),
     range: (range) => replay.range(range, revision),
-    past: (range: KeyRange, at: number): readonly Version[] | undefined => (at <= replay.revision ? replay.range(range, at) : undefined),
+    past: (range: KeyRange, at: number): readonly Version[] | undefined =>
+      at <= replay.revision ? replay.range(range, at) : undefined,
   };
 }
 
 /** A violation of one operation. `events`: what shows it besides the operation itself. */
-export const against = (property: Property, op: Operation, detail: string, events: readonly string[] = []): Violation => ({
+export const against = (
+  property: Property,
+  op: Operation,
+  detail: string,
+  events: readonly string[] = [],
+): Violation => ({
   property,
   members: [operationName(op)],
   index: 0,
@@ -50,7 +68,11 @@ export function claimRevisions(operations: readonly Operation[], replay: ChangeL
     if (request.type === 'txn') checkTxn(op, request, answer, replay, byRevision, violations);
     if (answer.revision > replay.revision)
       violations.push(
-        against('linearizability', op, `answered with revision ${answer.revision}; no member has got beyond ${replay.revision}`),
+        against(
+          'linearizability',
+          op,
+          `answered with revision ${answer.revision}; no member has got beyond ${replay.revision}`,
+        ),
       );
   }
   for (const op of operations) {
@@ -58,7 +80,8 @@ export function claimRevisions(operations: readonly Operation[], replay: ChangeL
     if (request.type !== 'lease-revoke' || outcome.type !== 'ok') continue;
     // A revocation that deleted keys owns its revision; one of a lease without keys is answered with somebody else's.
     const step = replay.step(outcome.answer.revision);
-    if (step !== undefined && !byRevision.has(step.revision) && isDeletionOf(step, request.id)) byRevision.set(step.revision, op);
+    if (step !== undefined && !byRevision.has(step.revision) && isDeletionOf(step, request.id))
+      byRevision.set(step.revision, op);
   }
   return { byRevision, violations };
 }
@@ -75,7 +98,11 @@ function checkTxn(
   const step = replay.step(revision);
   if (step !== undefined) {
     const written = evaluate(request, stateAt(replay, revision - 1), revision);
-    if (written.changes.length > 0 && isSameAnswer(written, answer) && isSameChanges(written.changes, step)) {
+    if (
+      written.changes.length > 0 &&
+      isSameAnswer(written, answer) &&
+      isSameChanges(written.changes, step)
+    ) {
       claim(op, step, byRevision, violations);
       return;
     }
@@ -83,28 +110,49 @@ function checkTxn(
   const read = evaluate(request, stateAt(replay, revision), revision + 1);
   if (read.changes.length === 0 && isSameAnswer(read, answer)) return;
   const property = request.serializable ? 'serializable-read' : 'linearizability';
-  violations.push(against(property, op, mismatchText(request, answer, read, step), step === undefined ? [] : [stepText(step)]));
+  violations.push(
+    against(
+      property,
+      op,
+      mismatchText(request, answer, read, step),
+      step === undefined ? [] : [stepText(step)],
+    ),
+  );
 }
 
-function claim(op: Operation, step: RevisionChanges, byRevision: Map<number, Operation>, violations: Violation[]): void {
+function claim(
+  op: Operation,
+  step: RevisionChanges,
+  byRevision: Map<number, Operation>,
+  violations: Violation[],
+): void {
   const other = byRevision.get(step.revision);
   if (other === undefined) byRevision.set(step.revision, op);
   else
     violations.push(
-      against('one-revision', op, `revision ${step.revision} was given to ${operationName(other)} too`, [
-        stepText(step),
-        operationText(other),
-      ]),
+      against(
+        'one-revision',
+        op,
+        `revision ${step.revision} was given to ${operationName(other)} too`,
+        [stepText(step), operationText(other)],
+      ),
     );
 }
 
 /** Whether a revision only deleted keys that hung on a lease. */
 export const isDeletionOf = (step: RevisionChanges, lease: bigint): boolean =>
-  step.changes.length > 0 && step.changes.every(({ after, before }) => after === undefined && before?.lease === lease);
+  step.changes.length > 0 &&
+  step.changes.every(({ after, before }) => after === undefined && before?.lease === lease);
 
-function mismatchText(request: TxnRequest, answer: Answer, read: ModelOutcome, step: RevisionChanges | undefined): string {
+function mismatchText(
+  request: TxnRequest,
+  answer: Answer,
+  read: ModelOutcome,
+  step: RevisionChanges | undefined,
+): string {
   const writes = read.changes.length > 0;
-  if (writes && step === undefined) return `answered with revision ${answer.revision}, which nobody has applied`;
+  if (writes && step === undefined)
+    return `answered with revision ${answer.revision}, which nobody has applied`;
   if (writes) return `answered with revision ${answer.revision}, which changed something else`;
   if (answer.type !== 'txn') return 'an answer of another kind';
   if (answer.succeeded !== read.succeeded)
@@ -112,7 +160,8 @@ function mismatchText(request: TxnRequest, answer: Answer, read: ModelOutcome, s
   for (const [i, wanted] of read.results.entries()) {
     const got = answer.results[i];
     if (wanted?.type !== 'range' || got?.type !== 'range') continue;
-    if (got.count !== wanted.count) return `counted ${got.count} keys at revision ${answer.revision}, where there are ${wanted.count}`;
+    if (got.count !== wanted.count)
+      return `counted ${got.count} keys at revision ${answer.revision}, where there are ${wanted.count}`;
     const at = wanted.kvs.findIndex((kv, k) => versionText(kv) !== versionText(got.kvs[k]));
     if (at !== -1)
       return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${versionText(got.kvs[at])} at revision ${answer.revision}, where it is ${versionText(wanted.kvs[at])}`;

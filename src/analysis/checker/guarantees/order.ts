@@ -11,11 +11,14 @@ import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Revision of a successful answer; 0 for none. */
-const revisionOf = ({ outcome }: Operation): number => (outcome.type === 'ok' ? outcome.answer.revision : 0);
+const revisionOf = ({ outcome }: Operation): number =>
+  outcome.type === 'ok' ? outcome.answer.revision : 0;
 
 /** Operations that see the newest state. The others are answered from what one member has. */
 const isLinearizable = ({ request }: Operation): boolean =>
-  request.type === 'txn' ? !request.serializable : request.type !== 'lease-renew' && request.type !== 'other';
+  request.type === 'txn'
+    ? !request.serializable
+    : request.type !== 'lease-renew' && request.type !== 'other';
 
 /** The newest revision that anybody knew of before a moment. */
 export interface Floor {
@@ -26,12 +29,18 @@ export interface Floor {
 /** For each operation, in the order of their beginning, the newest revision among those that had ended before. */
 export function floorsOf(operations: readonly Operation[]): ReadonlyMap<Operation, Floor> {
   const begun = operations.toSorted((a, b) => a.invokedAt - b.invokedAt);
-  const ended = operations.filter((op) => op.returnedAt !== Infinity).toSorted((a, b) => a.returnedAt - b.returnedAt);
+  const ended = operations
+    .filter((op) => op.returnedAt !== Infinity)
+    .toSorted((a, b) => a.returnedAt - b.returnedAt);
   const floors = new Map<Operation, Floor>();
   let next = 0;
   let floor: Floor = { revision: 0, by: undefined };
   for (const op of begun) {
-    for (let one = ended[next]; one !== undefined && one.returnedAt < op.invokedAt; one = ended[++next])
+    for (
+      let one = ended[next];
+      one !== undefined && one.returnedAt < op.invokedAt;
+      one = ended[++next]
+    )
       if (revisionOf(one) > floor.revision) floor = { revision: revisionOf(one), by: one };
     floors.set(op, floor);
   }
@@ -51,10 +60,18 @@ export function checkOrder(
     if (revision === 0) continue;
     const seenAt = replay.step(revision)?.at ?? 0;
     if (seenAt > op.returnedAt)
-      violations.push(against('linearizability', op, `answered with revision ${revision} before any member had applied it`));
+      violations.push(
+        against(
+          'linearizability',
+          op,
+          `answered with revision ${revision} before any member had applied it`,
+        ),
+      );
     const isWrite = claims.byRevision.get(revision) === op;
     if (isWrite && seenAt < op.invokedAt)
-      violations.push(against('linearizability', op, `revision ${revision} was applied before it was asked for`));
+      violations.push(
+        against('linearizability', op, `revision ${revision} was applied before it was asked for`),
+      );
     const floor = floors.get(op);
     if (floor?.by === undefined || !isLinearizable(op)) continue;
     if (revision > floor.revision || (revision === floor.revision && !isWrite)) continue;
@@ -68,10 +85,16 @@ export function checkOrder(
 function checkSessions(operations: readonly Operation[]): readonly Violation[] {
   const violations: Violation[] = [];
   const last = new Map<string, Operation>();
-  for (const op of operations.filter((one) => revisionOf(one) > 0 && one.member !== 0).toSorted((a, b) => a.invokedAt - b.invokedAt)) {
+  for (const op of operations
+    .filter((one) => revisionOf(one) > 0 && one.member !== 0)
+    .toSorted((a, b) => a.invokedAt - b.invokedAt)) {
     const session = `${op.client} ${op.member}`;
     const before = last.get(session);
-    if (before === undefined || before.returnedAt >= op.invokedAt || revisionOf(op) >= revisionOf(before)) {
+    if (
+      before === undefined ||
+      before.returnedAt >= op.invokedAt ||
+      revisionOf(op) >= revisionOf(before)
+    ) {
       if (before === undefined || revisionOf(op) >= revisionOf(before)) last.set(session, op);
       continue;
     }

@@ -13,10 +13,17 @@ import { advanceTo } from '#sim/hosts/player.ts';
  * What the checks of clients' promises find in a cluster without faults of machines or network, but with these rules
  * broken.
  */
-function found(broken: readonly BrokenRule[], halfway: readonly SimCommand[] = [], micros = 6_000_000): ReadonlySet<Property> {
+function found(
+  broken: readonly BrokenRule[],
+  halfway: readonly SimCommand[] = [],
+  micros = 6_000_000,
+): ReadonlySet<Property> {
   const { checks, sim, host } = calmCluster(5, micros, broken, halfway);
-  const seen = new Set(checkHistory(checks.history(), checks.replay, '3.5').map(({ property }) => property));
-  for (const client of sim.core.clients.values()) sim.submit({ type: 'kill', nodes: [client.name], powerLoss: false });
+  const seen = new Set(
+    checkHistory(checks.history(), checks.replay, '3.5').map(({ property }) => property),
+  );
+  for (const client of sim.core.clients.values())
+    sim.submit({ type: 'kill', nodes: [client.name], powerLoss: false });
   advanceTo(sim, host, simTime(sim.now + 2_000_000));
   for (const { property } of checkStores(sim, host, [])) seen.add(property);
   return seen;

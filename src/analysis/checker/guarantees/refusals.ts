@@ -28,7 +28,9 @@ export type CompactionBound = (moment: number) => number;
 export function compactionBound(operations: readonly Operation[]): CompactionBound {
   const times: number[] = [];
   const bounds: number[] = [];
-  for (const { request, outcome, invokedAt } of operations.toSorted((a, b) => a.invokedAt - b.invokedAt)) {
+  for (const { request, outcome, invokedAt } of operations.toSorted(
+    (a, b) => a.invokedAt - b.invokedAt,
+  )) {
     if (request.type !== 'compact' || outcome.type === 'failed') continue;
     times.push(invokedAt);
     bounds.push(Math.max(bounds.at(-1) ?? 0, request.revision));
@@ -64,14 +66,25 @@ export function checkRefusals(
       const compacted = compactedBefore(op.returnedAt);
       const asked = op.request.type === 'compact' ? op.request.revision : pastRevision(op) + 1;
       if (compacted < asked)
-        violations.push(against('linearizability', op, `refused as compacted; nobody had compacted beyond ${compacted}`));
+        violations.push(
+          against(
+            'linearizability',
+            op,
+            `refused as compacted; nobody had compacted beyond ${compacted}`,
+          ),
+        );
     } else if (message === ERRORS.FutureRev.message) {
       const floor = floors.get(op);
       const asked = op.request.type === 'compact' ? op.request.revision : pastRevision(op);
       const isStale = op.request.type === 'txn' && op.request.serializable;
       if (floor?.by !== undefined && asked <= floor.revision && !isStale)
-        violations.push(against('linearizability', op, `refused as a revision to come, and it had passed`, [operationText(floor.by)]));
-    } else if (message === ERRORS.LeaseNotFound.message) violations.push(...missedLease(op, histories, clockRateMax));
+        violations.push(
+          against('linearizability', op, `refused as a revision to come, and it had passed`, [
+            operationText(floor.by),
+          ]),
+        );
+    } else if (message === ERRORS.LeaseNotFound.message)
+      violations.push(...missedLease(op, histories, clockRateMax));
   }
   return violations;
 }
@@ -82,17 +95,32 @@ function readsTooFarBack(op: Operation, operations: readonly Operation[]): reado
   if (asked === 0 || op.request.type !== 'txn' || op.request.serializable) return [];
   const by = operations.find(
     ({ request, outcome, returnedAt }) =>
-      request.type === 'compact' && outcome.type === 'ok' && returnedAt < op.invokedAt && request.revision > asked,
+      request.type === 'compact' &&
+      outcome.type === 'ok' &&
+      returnedAt < op.invokedAt &&
+      request.revision > asked,
   );
-  return by === undefined ? [] : [against('linearizability', op, `read at ${asked}, which had been compacted`, [operationText(by)])];
+  return by === undefined
+    ? []
+    : [
+        against('linearizability', op, `read at ${asked}, which had been compacted`, [
+          operationText(by),
+        ]),
+      ];
 }
 
 /** A lease that was granted, is not revoked and has time left is there. */
-function missedLease(op: Operation, histories: ReturnType<typeof leaseHistories>, clockRateMax: number): readonly Violation[] {
+function missedLease(
+  op: Operation,
+  histories: ReturnType<typeof leaseHistories>,
+  clockRateMax: number,
+): readonly Violation[] {
   const { request } = op;
   const leases =
     request.type === 'txn'
-      ? [...request.success, ...request.failure].flatMap((action) => (action.type === 'put' && action.lease !== 0n ? [action.lease] : []))
+      ? [...request.success, ...request.failure].flatMap((action) =>
+          action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
+        )
       : request.type === 'lease-revoke'
         ? [request.id]
         : [];
@@ -107,5 +135,11 @@ function missedLease(op: Operation, histories: ReturnType<typeof leaseHistories>
       outcome.answer.type === 'lease' &&
       op.returnedAt < invokedAt + (Number(outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax,
   );
-  return sign === undefined ? [] : [against('lease-floor', op, `lease ${lease.toString(16)} was said to be gone`, [operationText(sign)])];
+  return sign === undefined
+    ? []
+    : [
+        against('lease-floor', op, `lease ${lease.toString(16)} was said to be gone`, [
+          operationText(sign),
+        ]),
+      ];
 }

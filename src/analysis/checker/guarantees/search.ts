@@ -29,7 +29,11 @@ export type SearchEnd =
   /** `order`: the operations' places in the list that was given, as they can have happened. */
   | { readonly type: 'ordered'; readonly order: readonly number[] }
   /** `best`: the longest order that was found; `stuck`: those that had begun then and that none can follow with. */
-  | { readonly type: 'impossible'; readonly best: readonly number[]; readonly stuck: readonly number[] }
+  | {
+      readonly type: 'impossible';
+      readonly best: readonly number[];
+      readonly stuck: readonly number[];
+    }
   | { readonly type: 'undecided'; readonly steps: number };
 
 /** Begin or end of an operation, in a doubly linked list in the order of time. */
@@ -69,10 +73,19 @@ export function searchOrder<State, Input, Output>(
       const op = operations[entry.op];
       const twin = twins[entry.op] ?? -1;
       const isInTurn = twin < 0 || ((taken[twin >> 4] ?? 0) & (1 << (twin & 15))) !== 0;
-      const after = op === undefined || !isInTurn ? undefined : model.step(state, op.input, op.output);
+      const after =
+        op === undefined || !isInTurn ? undefined : model.step(state, op.input, op.output);
       // What nobody knows to have happened, and would have changed nothing, need not have happened.
-      const isIdle = op?.returnedAt === Infinity && after !== undefined && model.name(after) === model.name(state);
-      if (op !== undefined && after !== undefined && !isIdle && isNew(tried, taken, entry.op, model.name(after))) {
+      const isIdle =
+        op?.returnedAt === Infinity &&
+        after !== undefined &&
+        model.name(after) === model.name(state);
+      if (
+        op !== undefined &&
+        after !== undefined &&
+        !isIdle &&
+        isNew(tried, taken, entry.op, model.name(after))
+      ) {
         stack.push({ entry, state });
         flip(taken, entry.op);
         if (op.returnedAt !== Infinity) answered++;
@@ -105,7 +118,9 @@ export function searchOrder<State, Input, Output>(
 function earlierTwins(operations: readonly Interval<unknown, unknown>[]): Int32Array {
   const last = new Map<string, number>();
   const twins = new Int32Array(operations.length).fill(-1);
-  const inTime = [...operations.keys()].sort((a, b) => (operations[a]?.invokedAt ?? 0) - (operations[b]?.invokedAt ?? 0));
+  const inTime = [...operations.keys()].sort(
+    (a, b) => (operations[a]?.invokedAt ?? 0) - (operations[b]?.invokedAt ?? 0),
+  );
   for (const op of inTime) {
     const { likeness, returnedAt } = operations[op] ?? {};
     if (likeness === undefined || returnedAt !== Infinity) continue;
@@ -125,11 +140,13 @@ function timeline(operations: readonly Interval<unknown, unknown>[]): Entry {
   events.sort((a, b) => (a.at === b.at ? Number(a.isEnd) - Number(b.isEnd) : a.at < b.at ? -1 : 1));
   const head: Entry = { op: -1, end: undefined, next: undefined, previous: undefined };
   const ends = new Map<number, Entry>();
-  for (const { op, isEnd } of events) if (isEnd) ends.set(op, { op, end: undefined, next: undefined, previous: undefined });
+  for (const { op, isEnd } of events)
+    if (isEnd) ends.set(op, { op, end: undefined, next: undefined, previous: undefined });
   let last = head;
   for (const { op, isEnd } of events) {
     const end = ends.get(op);
-    const entry: Entry = isEnd && end !== undefined ? end : { op, end, next: undefined, previous: undefined };
+    const entry: Entry =
+      isEnd && end !== undefined ? end : { op, end, next: undefined, previous: undefined };
     entry.previous = last;
     last.next = entry;
     last = entry;
@@ -177,6 +194,7 @@ function isNew(tried: Set<string>, taken: Uint16Array, op: number, state: string
 /** Operations that had begun before an entry and are not ordered. */
 function openBefore(head: Entry, entry: Entry | undefined): readonly number[] {
   const open: number[] = [];
-  for (let one = head.next; one !== undefined && one !== entry; one = one.next) if (one.end !== undefined) open.push(one.op);
+  for (let one = head.next; one !== undefined && one !== entry; one = one.next)
+    if (one.end !== undefined) open.push(one.op);
   return open;
 }

@@ -23,7 +23,10 @@ export function checkUnclaimed(
   clockRateMax: number,
 ): readonly Violation[] {
   const unclaimed = replay.steps.filter(({ revision }) => !claims.byRevision.has(revision));
-  const open = operations.filter(({ outcome, request }) => outcome.type === 'unknown' && request.type === 'txn' && mayWrite(request));
+  const open = operations.filter(
+    ({ outcome, request }) =>
+      outcome.type === 'unknown' && request.type === 'txn' && mayWrite(request),
+  );
   const used = new Set<Operation>();
   const explained = new Set<number>();
   // All of these intervals are open to the right, so the one that began first may take the first revision that it can
@@ -34,9 +37,21 @@ export function checkUnclaimed(
     used.add(op);
     explained.add(step.revision);
   }
-  const leases = checkLeases(operations, unclaimed, replay, ({ revision }) => explained.has(revision), clockRateMax);
+  const leases = checkLeases(
+    operations,
+    unclaimed,
+    replay,
+    ({ revision }) => explained.has(revision),
+    clockRateMax,
+  );
   const violations = [...leases.violations];
-  if (operations.some(({ request, outcome }) => request.type === 'other' && request.writes && outcome.type !== 'failed')) return violations;
+  if (
+    operations.some(
+      ({ request, outcome }) =>
+        request.type === 'other' && request.writes && outcome.type !== 'failed',
+    )
+  )
+    return violations;
   for (const step of unclaimed) {
     if (explained.has(step.revision) || leases.ended.has(step.revision)) continue;
     violations.push({
@@ -44,15 +59,26 @@ export function checkUnclaimed(
       members: [`revision ${step.revision}`],
       index: 0,
       at: simTime(step.at),
-      detail: 'nobody asked for it: it is no answered write, no unanswered one that has not been applied already, and no end of a lease',
+      detail:
+        'nobody asked for it: it is no answered write, no unanswered one that has not been applied already, and no end of a lease',
       events: [step.changes.map(changeText).join(', ')],
     });
   }
   return violations;
 }
 
-function mayHaveMade(op: Operation, step: RevisionChanges, replay: ChangeLog, floors: ReadonlyMap<Operation, Floor>): boolean {
-  if (op.request.type !== 'txn' || op.invokedAt > step.at || step.revision <= (floors.get(op)?.revision ?? 0)) return false;
+function mayHaveMade(
+  op: Operation,
+  step: RevisionChanges,
+  replay: ChangeLog,
+  floors: ReadonlyMap<Operation, Floor>,
+): boolean {
+  if (
+    op.request.type !== 'txn' ||
+    op.invokedAt > step.at ||
+    step.revision <= (floors.get(op)?.revision ?? 0)
+  )
+    return false;
   const { changes } = evaluate(op.request, stateAt(replay, step.revision - 1), step.revision);
   return changes.length > 0 && isSameChanges(changes, step);
 }

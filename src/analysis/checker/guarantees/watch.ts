@@ -9,7 +9,11 @@ import type { CompactionBound } from '#analysis/checker/guarantees/refusals.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
 import { rangeText, versionText } from '#analysis/checker/history/text.ts';
-import { isSameVersion, type Change, type ChangeLog } from '#analysis/checker/history/change-log.ts';
+import {
+  isSameVersion,
+  type Change,
+  type ChangeLog,
+} from '#analysis/checker/history/change-log.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
 /** What differs between releases, or cannot be known of a history. */
@@ -30,12 +34,18 @@ interface Delivered {
 type Report = (property: Property, at: number, detail: string, events?: readonly string[]) => void;
 
 /** Checks one watcher. */
-export function checkWatch(watch: Watch, replay: ChangeLog, rules: WatchRules): readonly Violation[] {
+export function checkWatch(
+  watch: Watch,
+  replay: ChangeLog,
+  rules: WatchRules,
+): readonly Violation[] {
   const violations: Violation[] = [];
   const name = `${watch.client}#${watch.call} watch ${watch.id} of ${rangeText(watch.range)} from ${watch.startRevision}`;
   const report: Report = (property, at, detail, events = []) =>
     void violations.push({ property, members: [name], index: 0, at: simTime(at), detail, events });
-  const delivered = watch.answers.flatMap(({ at, events }): readonly Delivered[] => events.map((event) => ({ event, at })));
+  const delivered = watch.answers.flatMap(({ at, events }): readonly Delivered[] =>
+    events.map((event) => ({ event, at })),
+  );
   checkFilter(watch, delivered, report);
   checkOrdered(delivered, report);
   checkUnique(delivered, report);
@@ -46,12 +56,15 @@ export function checkWatch(watch: Watch, replay: ChangeLog, rules: WatchRules): 
   return violations;
 }
 
-const eventText = ({ type, kv }: WatchedEvent): string => `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
+const eventText = ({ type, kv }: WatchedEvent): string =>
+  `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
 
 function checkFilter(watch: Watch, delivered: readonly Delivered[], report: Report): void {
   for (const { event, at } of delivered) {
-    if (!isInRange(event.kv.key, watch.range)) report('watch-filter', at, `${eventText(event)} lies outside of its range`);
-    if (event.type === 'put' ? watch.noPut : watch.noDelete) report('watch-filter', at, `${eventText(event)} was filtered out`);
+    if (!isInRange(event.kv.key, watch.range))
+      report('watch-filter', at, `${eventText(event)} lies outside of its range`);
+    if (event.type === 'put' ? watch.noPut : watch.noDelete)
+      report('watch-filter', at, `${eventText(event)} was filtered out`);
   }
 }
 
@@ -84,7 +97,8 @@ function checkAtomic(answers: readonly WatchAnswer[], report: Report): void {
 }
 
 /** The first revision that a watcher hears of. */
-const firstRevision = ({ startRevision, createdRevision }: Watch): number => (startRevision > 0 ? startRevision : createdRevision + 1);
+const firstRevision = ({ startRevision, createdRevision }: Watch): number =>
+  startRevision > 0 ? startRevision : createdRevision + 1;
 
 /** What a watcher must hear of. */
 const wantedBy = (watch: Watch, changes: readonly Change[]): readonly Change[] =>
@@ -97,7 +111,12 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
   for (const { at, revision, events } of watch.answers) {
     for (const event of events) {
       delivered = Math.max(delivered, event.kv.mod);
-      if (event.kv.mod <= bookmark) report('watch-bookmarkable', at, `${eventText(event)} came after a notice of revision ${bookmark}`);
+      if (event.kv.mod <= bookmark)
+        report(
+          'watch-bookmarkable',
+          at,
+          `${eventText(event)} came after a notice of revision ${bookmark}`,
+        );
     }
     if (events.length > 0) continue;
     bookmark = Math.max(bookmark, revision);
@@ -115,33 +134,62 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
  * From the first revision of interest to the last delivered one, nothing is missing and nothing is there that did not
  * happen.
  */
-function checkComplete(watch: Watch, delivered: readonly Delivered[], replay: ChangeLog, rules: WatchRules, report: Report): void {
+function checkComplete(
+  watch: Watch,
+  delivered: readonly Delivered[],
+  replay: ChangeLog,
+  rules: WatchRules,
+  report: Report,
+): void {
   const last = delivered.at(-1);
   if (last === undefined) return;
   const got = new Set(delivered.map(({ event }) => `${event.kv.mod} ${event.kv.key}`));
   let isFirst = true;
-  for (const change of wantedBy(watch, replay.changes(watch.range, firstRevision(watch), last.event.kv.mod))) {
+  for (const change of wantedBy(
+    watch,
+    replay.changes(watch.range, firstRevision(watch), last.event.kv.mod),
+  )) {
     if (got.has(`${change.revision} ${change.key}`)) {
       isFirst = false;
       continue;
     }
-    if (rules.isOldRelease && change.after === undefined && rules.compactedBefore(last.at) >= change.revision) continue;
+    if (
+      rules.isOldRelease &&
+      change.after === undefined &&
+      rules.compactedBefore(last.at) >= change.revision
+    )
+      continue;
     const what = `${change.after === undefined ? 'delete' : 'put'} ${JSON.stringify(change.key)} of revision ${change.revision} never came`;
-    report(isFirst ? 'watch-resumable' : 'watch-reliable', last.at, `${what}, though revision ${last.event.kv.mod} did`);
+    report(
+      isFirst ? 'watch-resumable' : 'watch-reliable',
+      last.at,
+      `${what}, though revision ${last.event.kv.mod} did`,
+    );
     return;
   }
 }
 
-function checkContent(watch: Watch, { event, at }: Delivered, replay: ChangeLog, rules: WatchRules, report: Report): void {
+function checkContent(
+  watch: Watch,
+  { event, at }: Delivered,
+  replay: ChangeLog,
+  rules: WatchRules,
+  report: Report,
+): void {
   const { kv, type, previous } = event;
   const change = replay.step(kv.mod)?.changes.find(({ key }) => key === kv.key);
-  if (kv.mod < firstRevision(watch)) report('watch-resumable', at, `${eventText(event)} lies before its start`);
+  if (kv.mod < firstRevision(watch))
+    report('watch-resumable', at, `${eventText(event)} lies before its start`);
   if (change === undefined || (type === 'delete') !== (change.after === undefined)) {
     report('watch-reliable', at, `${eventText(event)} did not happen`);
     return;
   }
   if (type === 'put' && !isSameVersion(kv, change.after))
-    report('watch-reliable', at, `${eventText(event)} shows ${versionText(kv)}, not ${versionText(change.after)}`);
+    report(
+      'watch-reliable',
+      at,
+      `${eventText(event)} shows ${versionText(kv)}, not ${versionText(change.after)}`,
+    );
   if (type === 'put' && (kv.create === kv.mod) !== (change.before === undefined))
     report(
       'watch-is-create',
@@ -152,5 +200,9 @@ function checkContent(watch: Watch, { event, at }: Delivered, replay: ChangeLog,
   // What was compacted cannot be shown any more.
   const isGone = previous === undefined && rules.compactedBefore(at) >= kv.mod - 1;
   if (!isSameVersion(previous, wanted) && !isGone)
-    report('watch-prev-kv', at, `${eventText(event)} shows ${versionText(previous)} before it, not ${versionText(wanted)}`);
+    report(
+      'watch-prev-kv',
+      at,
+      `${eventText(event)} shows ${versionText(previous)} before it, not ${versionText(wanted)}`,
+    );
 }

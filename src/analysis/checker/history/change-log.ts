@@ -57,7 +57,13 @@ export class ChangeLog {
     const changes = shown.map(({ version, sub, tombstone }): Change => {
       const list = this.#historyOf(version.key);
       const before = list.at(-1)?.after;
-      const change: Change = { key: version.key, revision, sub, before, after: tombstone ? undefined : version };
+      const change: Change = {
+        key: version.key,
+        revision,
+        sub,
+        before,
+        after: tombstone ? undefined : version,
+      };
       list.push(change);
       return change;
     });
@@ -108,7 +114,8 @@ export class ChangeLog {
   changes(range: KeyRange, from: number, to: number): readonly Change[] {
     const found: Change[] = [];
     for (let revision = Math.max(2, from); revision <= Math.min(to, this.revision); revision++)
-      for (const change of this.step(revision)?.changes ?? []) if (isInRange(change.key, range)) found.push(change);
+      for (const change of this.step(revision)?.changes ?? [])
+        if (isInRange(change.key, range)) found.push(change);
     return found;
   }
 
@@ -140,4 +147,9 @@ function lowerBound(keys: readonly string[], key: string): number {
 export const isSameVersion = (a: Version | undefined, b: Version | undefined): boolean =>
   a === undefined || b === undefined
     ? a === b
-    : a.key === b.key && a.value === b.value && a.create === b.create && a.mod === b.mod && a.version === b.version && a.lease === b.lease;
+    : a.key === b.key &&
+      a.value === b.value &&
+      a.create === b.create &&
+      a.mod === b.mod &&
+      a.version === b.version &&
+      a.lease === b.lease;

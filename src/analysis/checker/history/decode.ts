@@ -23,9 +23,23 @@ import { WireError } from '#etcd/api/wire.ts';
 import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { bytesToKey, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { Action, ActionResult, Answer, Guard, Request, Version } from '#analysis/checker/history/operations.ts';
+import type {
+  Action,
+  ActionResult,
+  Answer,
+  Guard,
+  Request,
+  Version,
+} from '#analysis/checker/history/operations.ts';
 
-export const toVersion = ({ key, value, createRevision, modRevision, version, lease }: KeyValue): Version => ({
+export const toVersion = ({
+  key,
+  value,
+  createRevision,
+  modRevision,
+  version,
+  lease,
+}: KeyValue): Version => ({
   key: bytesToKey(key),
   value: bytesToKey(value),
   create: Number(createRevision),
@@ -58,10 +72,20 @@ function rangeAction(r: RangeRequest): Action | undefined {
 
 function putAction(r: PutRequest): Action | undefined {
   if (r.ignoreValue || r.ignoreLease) return undefined;
-  return { type: 'put', key: bytesToKey(r.key), value: bytesToKey(r.value), lease: r.lease, prevKv: r.prevKv };
+  return {
+    type: 'put',
+    key: bytesToKey(r.key),
+    value: bytesToKey(r.value),
+    lease: r.lease,
+    prevKv: r.prevKv,
+  };
 }
 
-const deleteAction = (r: DeleteRangeRequest): Action => ({ type: 'delete', range: keyRange(r.key, r.rangeEnd), prevKv: r.prevKv });
+const deleteAction = (r: DeleteRangeRequest): Action => ({
+  type: 'delete',
+  range: keyRange(r.key, r.rangeEnd),
+  prevKv: r.prevKv,
+});
 
 function actionOf({ request }: RequestOp): Action | undefined {
   switch (request?.type) {
@@ -98,21 +122,37 @@ function guardOf({ key, rangeEnd, target, result, targetUnion }: Compare): Guard
   const relation = RESULTS.get(result);
   if (kind === undefined || relation === undefined || rangeEnd.length > 0) return undefined;
   const wanted = targetUnion?.value ?? (kind === 'value' ? '' : 0n);
-  return { key: bytesToKey(key), target: kind, result: relation, wanted: typeof wanted === 'object' ? bytesToKey(wanted) : wanted };
+  return {
+    key: bytesToKey(key),
+    target: kind,
+    result: relation,
+    wanted: typeof wanted === 'object' ? bytesToKey(wanted) : wanted,
+  };
 }
 
 const single = (action: Action | undefined, serializable = false): Request | undefined =>
-  action === undefined ? undefined : { type: 'txn', guards: [], success: [action], failure: [], serializable };
+  action === undefined
+    ? undefined
+    : { type: 'txn', guards: [], success: [action], failure: [], serializable };
 
 function txnRequest(r: TxnMessage): Request | undefined {
   const guards = r.compare.map(guardOf);
   const success = r.success.map(actionOf);
   const failure = r.failure.map(actionOf);
-  const known = <T>(list: readonly (T | undefined)[]): readonly T[] => list.filter((one) => one !== undefined);
+  const known = <T>(list: readonly (T | undefined)[]): readonly T[] =>
+    list.filter((one) => one !== undefined);
   if ([...guards, ...success, ...failure].includes(undefined)) return undefined;
   // etcd reads from the member's own state if every operation of a read-only transaction says so.
-  const serializable = [...r.success, ...r.failure].every(({ request }) => request?.type === 'requestRange' && request.value.serializable);
-  return { type: 'txn', guards: known(guards), success: known(success), failure: known(failure), serializable };
+  const serializable = [...r.success, ...r.failure].every(
+    ({ request }) => request?.type === 'requestRange' && request.value.serializable,
+  );
+  return {
+    type: 'txn',
+    guards: known(guards),
+    success: known(success),
+    failure: known(failure),
+    serializable,
+  };
 }
 
 /** Methods that change no key, of those without a model. */

@@ -70,13 +70,23 @@ export type Request =
   | { readonly type: 'other'; readonly method: string; readonly writes: boolean };
 
 export type ActionResult =
-  | { readonly type: 'range'; readonly kvs: readonly Version[]; readonly count: number; readonly more: boolean }
+  | {
+      readonly type: 'range';
+      readonly kvs: readonly Version[];
+      readonly count: number;
+      readonly more: boolean;
+    }
   | { readonly type: 'put'; readonly previous: Version | undefined }
   | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly Version[] };
 
 /** `revision` is that of the answer's header, 0 if it has none. */
 export type Answer =
-  | { readonly type: 'txn'; readonly revision: number; readonly succeeded: boolean; readonly results: readonly ActionResult[] }
+  | {
+      readonly type: 'txn';
+      readonly revision: number;
+      readonly succeeded: boolean;
+      readonly results: readonly ActionResult[];
+    }
   | { readonly type: 'lease'; readonly revision: number; readonly id: bigint; readonly ttl: bigint }
   | { readonly type: 'done'; readonly revision: number };
 
@@ -141,7 +151,13 @@ export interface History {
 }
 
 /** What an operation is called in a report. */
-export const operationName = ({ client, call }: { readonly client: string; readonly call: number }): string => `${client}#${call}`;
+export const operationName = ({
+  client,
+  call,
+}: {
+  readonly client: string;
+  readonly call: number;
+}): string => `${client}#${call}`;
 
 /** Whether it can change keys. */
 export const mayWrite = (request: Request): boolean =>

@@ -4,12 +4,21 @@
  * when its limit is reached, after which it hears no more.
  */
 
-import { WatchCreateRequest_FilterType, WatchResponse, type WatchCreateRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  WatchCreateRequest_FilterType,
+  WatchResponse,
+  type WatchCreateRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
-import { toAnswer, toRequest, toVersion, toWatchRequest } from '#analysis/checker/history/decode.ts';
+import {
+  toAnswer,
+  toRequest,
+  toVersion,
+  toWatchRequest,
+} from '#analysis/checker/history/decode.ts';
 import type {
   Answer,
   History,
@@ -57,7 +66,10 @@ interface OpenStream {
 export interface SavedRecorder {
   readonly calls: readonly (readonly [string, OpenCall])[];
   readonly streams: readonly (readonly [string, Omit<OpenStream, 'byId'>, readonly OpenWatch[]])[];
-  readonly silent: readonly (readonly [string, Extract<ClientCallEvent, { readonly type: 'open' }>])[];
+  readonly silent: readonly (readonly [
+    string,
+    Extract<ClientCallEvent, { readonly type: 'open' }>,
+  ])[];
 }
 
 interface Caller {
@@ -89,7 +101,11 @@ export class HistoryRecorder {
    * @param keeps false: nothing is kept, and {@link history} is empty
    * @param holds whether a lease that is renewed in a term is sure to live as long as is said
    */
-  constructor(hooks: HistoryHooks, keeps = true, holds: (term: number, member: number) => boolean = () => true) {
+  constructor(
+    hooks: HistoryHooks,
+    keeps = true,
+    holds: (term: number, member: number) => boolean = () => true,
+  ) {
     this.#hooks = hooks;
     this.#keeps = keeps;
     this.#holds = holds;
@@ -103,14 +119,16 @@ export class HistoryRecorder {
   hear(client: Caller, call: number, event: ClientCallEvent, at: number): void {
     const key = `${client.name}#${call}`;
     if (event.type === 'open') {
-      if (event.method === LeaseService.LeaseKeepAlive.path && event.body.length === 0) this.#silent.set(key, event);
+      if (event.method === LeaseService.LeaseKeepAlive.path && event.body.length === 0)
+        this.#silent.set(key, event);
       else if (!this.isFull) this.#open(key, client.name, call, event, at);
       return;
     }
     const silent = this.#silent.get(key);
     if (silent !== undefined) {
       this.#silent.delete(key);
-      if (event.type === 'send' && !this.isFull) this.#open(key, client.name, call, { ...silent, body: event.body }, at);
+      if (event.type === 'send' && !this.isFull)
+        this.#open(key, client.name, call, { ...silent, body: event.body }, at);
       return;
     }
     const stream = this.#streams.get(key);
@@ -126,7 +144,11 @@ export class HistoryRecorder {
   save(): SavedRecorder {
     return {
       calls: [...this.#calls],
-      streams: [...this.#streams].map(([key, { byId, ...stream }]) => [key, stream, [...byId.values()]]),
+      streams: [...this.#streams].map(([key, { byId, ...stream }]) => [
+        key,
+        stream,
+        [...byId.values()],
+      ]),
       silent: [...this.#silent],
     };
   }
@@ -134,7 +156,13 @@ export class HistoryRecorder {
   load({ calls, streams, silent }: SavedRecorder): void {
     for (const [key, call] of calls) this.#calls.set(key, call);
     for (const [key, { client, call, member, asked }, watches] of streams)
-      this.#streams.set(key, { client, call, member, asked, byId: new Map(watches.map((watch) => [watch.id, watch])) });
+      this.#streams.set(key, {
+        client,
+        call,
+        member,
+        asked,
+        byId: new Map(watches.map((watch) => [watch.id, watch])),
+      });
     for (const [key, event] of silent) this.#silent.set(key, event);
   }
 
@@ -143,11 +171,24 @@ export class HistoryRecorder {
     const open = [...this.#calls.values()];
     const operations = [...this.#operations];
     for (const one of open)
-      operations[one.index] = { ...one.operation, outcome: { type: 'unknown', message: 'no answer' }, returnedAt: Infinity };
-    return { operations: operations.filter((operation) => operation !== undefined), watches: [...this.#watches] };
+      operations[one.index] = {
+        ...one.operation,
+        outcome: { type: 'unknown', message: 'no answer' },
+        returnedAt: Infinity,
+      };
+    return {
+      operations: operations.filter((operation) => operation !== undefined),
+      watches: [...this.#watches],
+    };
   }
 
-  #open(key: string, client: string, call: number, event: Extract<ClientCallEvent, { readonly type: 'open' }>, at: number): void {
+  #open(
+    key: string,
+    client: string,
+    call: number,
+    event: Extract<ClientCallEvent, { readonly type: 'open' }>,
+    at: number,
+  ): void {
     const { member, method, body } = event;
     if (!method.startsWith('/')) return; // HTTP
     if (method === WatchService.Watch.path) {
@@ -173,7 +214,12 @@ export class HistoryRecorder {
         // The stream of a lease stays open: its first answer is the one that was waited for. TTL 0 says that the lease
         // is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)
-          this.#close(key, open, renewal(open.answer, this.#holds(termOf(event.body), open.operation.member)), at);
+          this.#close(
+            key,
+            open,
+            renewal(open.answer, this.#holds(termOf(event.body), open.operation.member)),
+            at,
+          );
         return;
       case 'end':
         this.#close(key, open, outcomeOf(open.answer, event.code, event.message), at);
@@ -183,7 +229,12 @@ export class HistoryRecorder {
         return;
       case 'broken':
       case 'cancel':
-        this.#close(key, open, { type: 'unknown', message: event.type === 'broken' ? 'connection broken' : 'given up' }, Infinity);
+        this.#close(
+          key,
+          open,
+          { type: 'unknown', message: event.type === 'broken' ? 'connection broken' : 'given up' },
+          Infinity,
+        );
         return;
       case 'open':
       case 'send':
@@ -194,7 +245,15 @@ export class HistoryRecorder {
 
   #close(key: string, { index, operation }: OpenCall, outcome: OperationResult, at: number): void {
     const { client, call, member, request, invokedAt } = operation;
-    const closed = { client, call, member, request, invokedAt, outcome, returnedAt: outcome.type === 'unknown' ? Infinity : at };
+    const closed = {
+      client,
+      call,
+      member,
+      request,
+      invokedAt,
+      outcome,
+      returnedAt: outcome.type === 'unknown' ? Infinity : at,
+    };
     if (this.#keeps) this.#operations[index] = closed;
     this.#hooks.closed(closed);
     this.#calls.delete(key);
@@ -227,7 +286,8 @@ export class HistoryRecorder {
       if (watch === undefined) continue;
       if (response.canceled) {
         stream.byId.delete(id);
-        if (response.compactRevision !== 0n) watch.compactRevision = Number(response.compactRevision);
+        if (response.compactRevision !== 0n)
+          watch.compactRevision = Number(response.compactRevision);
         continue;
       }
       const events: WatchedEvent[] = [];
@@ -245,7 +305,8 @@ export class HistoryRecorder {
   }
 }
 
-const termOf = (keepAlive: Bytes): number => Number(LeaseService.LeaseKeepAlive.response.decode(keepAlive).header?.raftTerm ?? 0n);
+const termOf = (keepAlive: Bytes): number =>
+  Number(LeaseService.LeaseKeepAlive.response.decode(keepAlive).header?.raftTerm ?? 0n);
 
 /**
  * A leader that was deposed and does not know it yet renews leases that its successor lets end, and ends leases that
@@ -259,7 +320,10 @@ function renewal(answer: Answer, holds: boolean): OperationResult {
 }
 
 function outcomeOf(answer: Answer | undefined, code: number, message: string): OperationResult {
-  if (code === 0) return answer === undefined ? { type: 'unknown', message: 'no message before the end' } : { type: 'ok', answer };
+  if (code === 0)
+    return answer === undefined
+      ? { type: 'unknown', message: 'no message before the end' }
+      : { type: 'ok', answer };
   return DEFINITE.has(code) ? { type: 'failed', code, message } : { type: 'unknown', message };
 }
 
@@ -268,7 +332,12 @@ function onWatchRequest(stream: OpenStream, body: Bytes): void {
   if (request?.type === 'createRequest') stream.asked.push(request.value);
 }
 
-function newWatch({ client, call, member }: OpenStream, asked: WatchCreateRequest, id: number, revision: number): OpenWatch {
+function newWatch(
+  { client, call, member }: OpenStream,
+  asked: WatchCreateRequest,
+  id: number,
+  revision: number,
+): OpenWatch {
   return {
     client,
     call,

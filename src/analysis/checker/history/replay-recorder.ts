@@ -8,7 +8,12 @@ import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { changeText } from '#analysis/checker/history/text.ts';
-import { isSameVersion, ChangeLog, type ShownChange, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
+import {
+  isSameVersion,
+  ChangeLog,
+  type ShownChange,
+  type RevisionChanges,
+} from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Asks a member for its changes of some revisions, as far as it still has them. */
@@ -32,17 +37,29 @@ export class ReplayRecorder {
   readonly #seen = new Map<number, Seen>();
 
   /** @param reachedAt when a member had applied a revision first, also one that died before it could show it */
-  constructor(probe: ChangeProbe, reachedAt: (revision: number) => number | undefined = () => undefined) {
+  constructor(
+    probe: ChangeProbe,
+    reachedAt: (revision: number) => number | undefined = () => undefined,
+  ) {
     this.#probe = probe;
     this.#reachedAt = reachedAt;
   }
 
   /** Looks at a member after a step. */
-  observe(at: SimTime, actor: number, name: string, incarnation: number, status: MemberStatus): void {
+  observe(
+    at: SimTime,
+    actor: number,
+    name: string,
+    incarnation: number,
+    status: MemberStatus,
+  ): void {
     const seen = this.#seen.get(actor);
     const { revision } = status;
     if (seen?.incarnation === incarnation && seen.revision === revision) return;
-    const from = seen?.incarnation === incarnation ? Math.max(seen.revision + 1, revision - LOOK_BACK) : Math.max(2, revision - LOOK_BACK);
+    const from =
+      seen?.incarnation === incarnation
+        ? Math.max(seen.revision + 1, revision - LOOK_BACK)
+        : Math.max(2, revision - LOOK_BACK);
     this.#seen.set(actor, { incarnation, revision });
     if (from > revision) return;
     this.#compare(at, name, status, from, groupByRevision(this.#probe(actor, from, revision)));
@@ -64,9 +81,18 @@ export class ReplayRecorder {
           return;
         }
         this.replay.append(main, changes, Math.min(at, this.#reachedAt(main) ?? at));
-      } else if (!isPartOf(changes, step) || (main > compactRevision && changes.length !== step.changes.length)) {
+      } else if (
+        !isPartOf(changes, step) ||
+        (main > compactRevision && changes.length !== step.changes.length)
+      ) {
         const text = changes.map(({ version, sub, tombstone }) =>
-          changeText({ key: version.key, revision: main, sub, before: undefined, after: tombstone ? undefined : version }),
+          changeText({
+            key: version.key,
+            revision: main,
+            sub,
+            before: undefined,
+            after: tombstone ? undefined : version,
+          }),
         );
         this.#report(at, name, `shows another revision ${main} than was shown before`, [
           `before: ${step.changes.map(changeText).join(', ')}`,
@@ -78,7 +104,14 @@ export class ReplayRecorder {
   }
 
   #report(at: SimTime, name: string, detail: string, events: readonly string[] = []): void {
-    this.violations.push({ property: 'one-history', members: [name], index: 0, at, detail, events });
+    this.violations.push({
+      property: 'one-history',
+      members: [name],
+      index: 0,
+      at,
+      detail,
+      events,
+    });
   }
 }
 
@@ -92,9 +125,25 @@ const isPartOf = (changes: readonly ShownChange[], step: RevisionChanges): boole
 
 function groupByRevision({ changes }: ChangesAnswer): ReadonlyMap<number, ShownChange[]> {
   const groups = new Map<number, ShownChange[]>();
-  for (const { key, value, createRevision, modRevision, sub, version, lease, tombstone } of changes) {
+  for (const {
+    key,
+    value,
+    createRevision,
+    modRevision,
+    sub,
+    version,
+    lease,
+    tombstone,
+  } of changes) {
     const shown: ShownChange = {
-      version: { key: bytesToKey(key), value: bytesToKey(value), create: createRevision, mod: modRevision, version, lease },
+      version: {
+        key: bytesToKey(key),
+        value: bytesToKey(value),
+        create: createRevision,
+        mod: modRevision,
+        version,
+        lease,
+      },
       sub,
       tombstone,
     };

@@ -1,20 +1,34 @@
 /** Operations and changes in words, for reports. */
 
-import { operationName, type Action, type Operation, type Request, type Version } from '#analysis/checker/history/operations.ts';
+import {
+  operationName,
+  type Action,
+  type Operation,
+  type Request,
+  type Version,
+} from '#analysis/checker/history/operations.ts';
 import type { Change } from '#analysis/checker/history/change-log.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
 /** Longer values are cut. */
 const VALUE_MAX = 24;
 
-const quoted = (text: string): string => JSON.stringify(text.length <= VALUE_MAX ? text : `${text.slice(0, VALUE_MAX)}…`);
-const millisText = (micros: number): string => (micros === Infinity ? 'never' : `${(micros / 1000).toFixed(3)} ms`);
+const quoted = (text: string): string =>
+  JSON.stringify(text.length <= VALUE_MAX ? text : `${text.slice(0, VALUE_MAX)}…`);
+const millisText = (micros: number): string =>
+  micros === Infinity ? 'never' : `${(micros / 1000).toFixed(3)} ms`;
 
 export const rangeText = ({ start, end }: KeyRange): string =>
-  end === undefined ? quoted(start) : end === '' ? `[${quoted(start)}, ∞)` : `[${quoted(start)}, ${quoted(end)})`;
+  end === undefined
+    ? quoted(start)
+    : end === ''
+      ? `[${quoted(start)}, ∞)`
+      : `[${quoted(start)}, ${quoted(end)})`;
 
 export const versionText = (v: Version | undefined): string =>
-  v === undefined ? 'absent' : `${quoted(v.value)} (create ${v.create}, mod ${v.mod}, version ${v.version})`;
+  v === undefined
+    ? 'absent'
+    : `${quoted(v.value)} (create ${v.create}, mod ${v.mod}, version ${v.version})`;
 
 export const changeText = ({ key, after }: Change): string =>
   after === undefined ? `delete ${quoted(key)}` : `put ${quoted(key)} = ${versionText(after)}`;
@@ -34,7 +48,10 @@ export function requestText(request: Request): string {
   switch (request.type) {
     case 'txn': {
       const actions = [...request.success, ...request.failure].map(actionText);
-      const text = request.guards.length === 0 ? actions.join('; ') : `txn if ${request.guards.length} hold: ${actions.join('; ')}`;
+      const text =
+        request.guards.length === 0
+          ? actions.join('; ')
+          : `txn if ${request.guards.length} hold: ${actions.join('; ')}`;
       return request.serializable ? `${text}, serializable` : text;
     }
     case 'lease-grant':

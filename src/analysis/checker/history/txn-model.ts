@@ -4,7 +4,14 @@
  */
 
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { Action, ActionResult, Answer, Guard, TxnRequest, Version } from '#analysis/checker/history/operations.ts';
+import type {
+  Action,
+  ActionResult,
+  Answer,
+  Guard,
+  TxnRequest,
+  Version,
+} from '#analysis/checker/history/operations.ts';
 import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
 
 /** The keys as they are at some point. */
@@ -32,7 +39,9 @@ export interface ModelOutcome {
 export function evaluate(request: TxnRequest, state: KeyState, revision: number): ModelOutcome {
   const succeeded = request.guards.every((guard) => holds(guard, state.at(guard.key)));
   const written = new Map<string, Version | undefined>();
-  const results = (succeeded ? request.success : request.failure).map((action) => perform(action, state, written, revision));
+  const results = (succeeded ? request.success : request.failure).map((action) =>
+    perform(action, state, written, revision),
+  );
   return { succeeded, results, changes: [...written].map(([key, after]) => ({ key, after })) };
 }
 
@@ -63,13 +72,26 @@ function orderOf({ target, wanted }: Guard, version: Version | undefined): numbe
   return have < want ? -1 : have > want ? 1 : 0;
 }
 
-function perform(action: Action, state: KeyState, written: Map<string, Version | undefined>, revision: number): ActionResult | undefined {
-  const current = (key: string): Version | undefined => (written.has(key) ? written.get(key) : state.at(key));
+function perform(
+  action: Action,
+  state: KeyState,
+  written: Map<string, Version | undefined>,
+  revision: number,
+): ActionResult | undefined {
+  const current = (key: string): Version | undefined =>
+    written.has(key) ? written.get(key) : state.at(key);
   switch (action.type) {
     case 'put': {
       const { key, value, lease } = action;
       const before = current(key);
-      written.set(key, { key, value, create: before?.create ?? revision, mod: revision, version: (before?.version ?? 0) + 1, lease });
+      written.set(key, {
+        key,
+        value,
+        create: before?.create ?? revision,
+        mod: revision,
+        version: (before?.version ?? 0) + 1,
+        lease,
+      });
       return { type: 'put', previous: action.prevKv ? before : undefined };
     }
     case 'delete': {
@@ -79,7 +101,10 @@ function perform(action: Action, state: KeyState, written: Map<string, Version |
     }
     case 'range': {
       const { range, limit, countOnly, keysOnly } = action;
-      const all = action.revision === 0 ? currentRange(range, state, written) : state.past(range, action.revision);
+      const all =
+        action.revision === 0
+          ? currentRange(range, state, written)
+          : state.past(range, action.revision);
       if (all === undefined) return undefined;
       const more = limit > 0 && all.length > limit;
       const kept = countOnly ? [] : more ? all.slice(0, limit) : all;
@@ -89,11 +114,16 @@ function perform(action: Action, state: KeyState, written: Map<string, Version |
   }
 }
 
-function currentRange(range: KeyRange, state: KeyState, written: ReadonlyMap<string, Version | undefined>): readonly Version[] {
+function currentRange(
+  range: KeyRange,
+  state: KeyState,
+  written: ReadonlyMap<string, Version | undefined>,
+): readonly Version[] {
   const stored = state.range(range);
   if (written.size === 0) return stored;
   const merged = stored.filter(({ key }) => !written.has(key));
-  for (const [key, version] of written) if (version !== undefined && isInRange(key, range)) merged.push(version);
+  for (const [key, version] of written)
+    if (version !== undefined && isInRange(key, range)) merged.push(version);
   return merged.sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
@@ -103,9 +133,17 @@ const isSameList = (a: readonly Version[], b: readonly Version[]): boolean =>
 function isSameResult(model: ActionResult | undefined, real: ActionResult | undefined): boolean {
   if (model === undefined) return true;
   if (model.type === 'range' && real?.type === 'range')
-    return model.count === real.count && model.more === real.more && isSameList(model.kvs, real.kvs);
-  if (model.type === 'put' && real?.type === 'put') return isSameVersion(model.previous, real.previous);
-  return model.type === 'delete' && real?.type === 'delete' && model.deleted === real.deleted && isSameList(model.previous, real.previous);
+    return (
+      model.count === real.count && model.more === real.more && isSameList(model.kvs, real.kvs)
+    );
+  if (model.type === 'put' && real?.type === 'put')
+    return isSameVersion(model.previous, real.previous);
+  return (
+    model.type === 'delete' &&
+    real?.type === 'delete' &&
+    model.deleted === real.deleted &&
+    isSameList(model.previous, real.previous)
+  );
 }
 
 /** Whether the answer is what the model says. */

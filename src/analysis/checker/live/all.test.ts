@@ -31,7 +31,10 @@ class Stage {
   }
 
   /** What members are from now on, each in its term. */
-  roles(at: number, ...roles: readonly (readonly ['leader' | 'follower', number, life?: 'frozen' | 'dead'])[]): this {
+  roles(
+    at: number,
+    ...roles: readonly (readonly ['leader' | 'follower', number, life?: 'frozen' | 'dead'])[]
+  ): this {
     this.#sim.now = at * SECOND;
     for (const [i, [role, term, life]] of roles.entries()) {
       const slot = this.#slots[i];
@@ -50,7 +53,12 @@ class Stage {
     const client = { name: 'c' } as unknown as ClientActor; // only its name is asked for
     const { path } = LeaseService.LeaseKeepAlive;
     const body = LeaseKeepAliveRequest.encode({ ID: 7n }).finish();
-    this.checks.listener.call(client, number, { type: 'open', process: '', member: 1, method: path, body }, time);
+    this.checks.listener.call(
+      client,
+      number,
+      { type: 'open', process: '', member: 1, method: path, body },
+      time,
+    );
     const header = { clusterId: 1n, memberId: 1n, revision: 5n, raftTerm: BigInt(term) };
     const answer = LeaseKeepAliveResponse.encode({ header, ID: 7n, TTL: BigInt(ttl) }).finish();
     this.checks.listener.call(client, number, { type: 'message', body: answer }, time);
@@ -68,11 +76,15 @@ describe.each(['3.4.23', '3.5'])('a lease that was renewed (%s)', (profile) => {
   it('must live as long as is said', () => {
     const led = stage().roles(0, ['leader', 2], ['follower', 2]);
     expect(led.renewal(1, 2, 5).renewal(5.9, 2, 0).found).toEqual(['lease-floor']);
-    expect(stage().roles(0, ['leader', 2], ['follower', 2]).renewal(1, 2, 5).renewal(6, 2, 0).found).toEqual([]);
+    expect(
+      stage().roles(0, ['leader', 2], ['follower', 2]).renewal(1, 2, 5).renewal(6, 2, 0).found,
+    ).toEqual([]);
   });
 
   it('need not if the leader that renewed it had been deposed', () => {
-    const deposed = stage().roles(0, ['leader', 2], ['leader', 3]).roles(20, ['follower', 3], ['leader', 3]);
+    const deposed = stage()
+      .roles(0, ['leader', 2], ['leader', 3])
+      .roles(20, ['follower', 3], ['leader', 3]);
     expect(deposed.renewal(30, 2, 5).renewal(31, 3, 0).found).toEqual([]);
     expect(deposed.renewal(40, 3, 5).renewal(41, 3, 0).found).toEqual(['lease-floor']);
   });
@@ -86,7 +98,8 @@ describe.each(['3.4.23', '3.5'])('a lease that was renewed (%s)', (profile) => {
   });
 
   it('need not while the process of a deposed leader is stopped; one that is dead ends nothing', () => {
-    const deposed = (life: 'frozen' | 'dead'): Stage => stage().roles(0, ['leader', 2, life], ['leader', 3]).renewal(2, 3, 5);
+    const deposed = (life: 'frozen' | 'dead'): Stage =>
+      stage().roles(0, ['leader', 2, life], ['leader', 3]).renewal(2, 3, 5);
     expect(deposed('frozen').renewal(3, 3, 0).found).toEqual([]);
     expect(deposed('dead').renewal(3, 3, 0).found).toEqual(['lease-floor']);
   });

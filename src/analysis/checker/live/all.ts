@@ -7,7 +7,11 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { isRunning, type SimListener } from '#sim/state/sim-state.ts';
 import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
-import { HistoryRecorder, type HistoryHooks, type SavedRecorder } from '#analysis/checker/history/recorder.ts';
+import {
+  HistoryRecorder,
+  type HistoryHooks,
+  type SavedRecorder,
+} from '#analysis/checker/history/recorder.ts';
 import { operationName, type History } from '#analysis/checker/history/operations.ts';
 import type { SavedBlock } from '#analysis/checker/report/bounded-map.ts';
 import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
@@ -58,7 +62,12 @@ export class LiveChecks {
    * @param world undefined before its first instant
    * @param also notified of requests and responses
    */
-  constructor(sim: () => Simulator | undefined, profile: string, rules: LiveRules, also?: HistoryHooks) {
+  constructor(
+    sim: () => Simulator | undefined,
+    profile: string,
+    rules: LiveRules,
+    also?: HistoryHooks,
+  ) {
     this.#sim = sim;
     this.#rules = rules;
     this.#trace = new TraceChecks(this.board, (actor) => {
@@ -115,12 +124,17 @@ export class LiveChecks {
   /** Returns the client history for the complete checks, which model a single cluster. */
   history(): History {
     const { operations, watches } = this.#recorder.history();
-    const isRecorded = (call: Parameters<typeof operationName>[0]): boolean => !this.#unrecorded.has(operationName(call));
+    const isRecorded = (call: Parameters<typeof operationName>[0]): boolean =>
+      !this.#unrecorded.has(operationName(call));
     return { operations: operations.filter(isRecorded), watches: watches.filter(isRecorded) };
   }
 
   #isUnrecorded(slot: SimMember | undefined): boolean {
-    return this.#recorded !== undefined && slot?.cluster !== undefined && slot.cluster.id !== this.#recorded;
+    return (
+      this.#recorded !== undefined &&
+      slot?.cluster !== undefined &&
+      slot.cluster.id !== this.#recorded
+    );
   }
 
   /** Returns the checks of a member's cluster, or undefined if the member has never been in one. */
@@ -131,7 +145,8 @@ export class LiveChecks {
 
   #cluster(id: string): ClusterChecks {
     let checks = this.#clusters.get(id);
-    if (checks === undefined) this.#clusters.set(id, (checks = new ClusterChecks(this.board, this.#rules.clockRateMax)));
+    if (checks === undefined)
+      this.#clusters.set(id, (checks = new ClusterChecks(this.board, this.#rules.clockRateMax)));
     return checks;
   }
 
@@ -142,12 +157,19 @@ export class LiveChecks {
     const known = this.#stores.get(actor);
     const id = slot.cluster?.id ?? known?.cluster ?? '';
     const cluster = this.#cluster(id);
-    if (known === undefined || known.folder !== config.folder || known.restores !== restores || known.cluster !== id) {
+    if (
+      known === undefined ||
+      known.folder !== config.folder ||
+      known.restores !== restores ||
+      known.cluster !== id
+    ) {
       this.#stores.set(actor, { folder: config.folder, restores, cluster: id });
       if (known !== undefined) cluster.forget();
     }
     const slots = this.#sim()?.core.slots ?? [];
-    const isSuccessor = this.#isUnrecorded(slot) && !slots.some((other) => isRunning(other) && other.cluster?.id === this.#recorded);
+    const isSuccessor =
+      this.#isUnrecorded(slot) &&
+      !slots.some((other) => isRunning(other) && other.cluster?.id === this.#recorded);
     if (this.#recorded === undefined || isSuccessor) this.#recorded = slot.cluster?.id;
     this.#trace.look(actor, status);
     cluster.look(at, slot, status, slots);

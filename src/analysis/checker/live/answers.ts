@@ -17,7 +17,11 @@ import {
 } from '#analysis/checker/history/operations.ts';
 import { operationText, versionText } from '#analysis/checker/history/text.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
-import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
@@ -126,24 +130,47 @@ export class ClientChecks {
     if (outcome.type === 'failed' && outcome.code === 5) this.#checkLease(op);
     if (outcome.type !== 'ok') return;
     const { answer } = outcome;
-    if (request.type === 'lease-grant' || request.type === 'lease-renew') this.#keepLease(op, answer);
+    if (request.type === 'lease-grant' || request.type === 'lease-renew')
+      this.#keepLease(op, answer);
     if (answer.revision === 0) return;
     const text = operationText(op);
     this.#checkSession(op, { name, text, revision: answer.revision, returnedAt: op.returnedAt });
-    if (request.type === 'txn' && answer.type === 'txn') this.#checkTxn(op, request, answer, floor, text);
-    if (answer.revision > this.#newest.revision) this.#newest = { revision: answer.revision, by: text };
+    if (request.type === 'txn' && answer.type === 'txn')
+      this.#checkTxn(op, request, answer, floor, text);
+    if (answer.revision > this.#newest.revision)
+      this.#newest = { revision: answer.revision, by: text };
   }
 
-  report(property: Property, at: number, members: readonly string[], detail: string, events: readonly string[]): void {
+  report(
+    property: Property,
+    at: number,
+    members: readonly string[],
+    detail: string,
+    events: readonly string[],
+  ): void {
     this.#board.violated({ property, members, index: 0, at: simTime(at), detail, events });
   }
 
-  #against(property: Property, op: Operation, detail: string, ...others: readonly (string | undefined)[]): void {
+  #against(
+    property: Property,
+    op: Operation,
+    detail: string,
+    ...others: readonly (string | undefined)[]
+  ): void {
     const events = others.filter((other) => other !== undefined);
-    this.report(property, op.returnedAt, [operationName(op)], detail, [...events, operationText(op)]);
+    this.report(property, op.returnedAt, [operationName(op)], detail, [
+      ...events,
+      operationText(op),
+    ]);
   }
 
-  #checkTxn(op: Operation, request: TxnRequest, answer: TxnAnswer, floor: Floor, text: string): void {
+  #checkTxn(
+    op: Operation,
+    request: TxnRequest,
+    answer: TxnAnswer,
+    floor: Floor,
+    text: string,
+  ): void {
     const { revision } = answer;
     const actions = answer.succeeded ? request.success : request.failure;
     const writes = mayWrite(request) && hasWritten(actions, answer);
@@ -158,23 +185,48 @@ export class ClientChecks {
         );
     }
     if (writes) this.#takeWrite(op, actions, answer, text);
-    else for (const [i, action] of actions.entries()) this.#checkRead(op, request, action, answer.results[i], revision);
+    else
+      for (const [i, action] of actions.entries())
+        this.#checkRead(op, request, action, answer.results[i], revision);
   }
 
-  #takeWrite(op: Operation, actions: readonly Action[], { revision, results }: TxnAnswer, by: string): void {
+  #takeWrite(
+    op: Operation,
+    actions: readonly Action[],
+    { revision, results }: TxnAnswer,
+    by: string,
+  ): void {
     this.#board.checked('one-revision', op.returnedAt);
     const other = this.#writers.get(revision);
     if (other === undefined) this.#writers.set(revision, { name: operationName(op), text: by });
-    else this.#against('one-revision', op, `revision ${revision} was given to ${other.name} too`, other.text);
+    else
+      this.#against(
+        'one-revision',
+        op,
+        `revision ${revision} was given to ${other.name} too`,
+        other.text,
+      );
     for (const [i, action] of actions.entries()) {
       const result = results[i];
       if (action.type === 'put') this.#learn(op, action.key, revision, action.value, undefined, by);
-      else if (action.type === 'delete' && action.range.end === undefined && result?.type === 'delete' && result.deleted > 0)
+      else if (
+        action.type === 'delete' &&
+        action.range.end === undefined &&
+        result?.type === 'delete' &&
+        result.deleted > 0
+      )
         this.#learn(op, action.range.start, revision, undefined, undefined, by);
     }
   }
 
-  #learn(op: Operation, key: string, revision: number, value: string | undefined, whole: Version | undefined, by: string): void {
+  #learn(
+    op: Operation,
+    key: string,
+    revision: number,
+    value: string | undefined,
+    whole: Version | undefined,
+    by: string,
+  ): void {
     const known = this.known.learn({ key, revision, value, whole, by });
     if (known !== undefined)
       this.#against(
@@ -185,15 +237,27 @@ export class ClientChecks {
       );
   }
 
-  #checkRead(op: Operation, request: TxnRequest, action: Action, result: TxnAnswer['results'][number] | undefined, answered: number): void {
-    if (action.type !== 'range' || result?.type !== 'range' || action.countOnly || action.keysOnly) return;
+  #checkRead(
+    op: Operation,
+    request: TxnRequest,
+    action: Action,
+    result: TxnAnswer['results'][number] | undefined,
+    answered: number,
+  ): void {
+    if (action.type !== 'range' || result?.type !== 'range' || action.countOnly || action.keysOnly)
+      return;
     const property = request.serializable ? 'serializable-read' : 'linearizability';
     const at = action.revision === 0 ? answered : action.revision;
     this.#board.checked(property, op.returnedAt);
     let by: string | undefined;
     for (const kv of result.kvs) {
       const last = this.known.lastAt(kv.key, at);
-      if (kv.mod > at) this.#against(property, op, `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`);
+      if (kv.mod > at)
+        this.#against(
+          property,
+          op,
+          `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`,
+        );
       else if (last !== undefined && last.revision > kv.mod)
         this.#against(
           property,
@@ -214,7 +278,12 @@ export class ClientChecks {
     const isBack = before !== undefined && seen.revision < before.revision;
     if (!isBack) this.#sessions.set(session, seen);
     else if (before.returnedAt < op.invokedAt)
-      this.#against('monotone-revision', op, `the member answered with revision ${seen.revision} after ${before.revision}`, before.text);
+      this.#against(
+        'monotone-revision',
+        op,
+        `the member answered with revision ${seen.revision} after ${before.revision}`,
+        before.text,
+      );
   }
 
   /** A lease lives at least its time from when it was asked for. */
@@ -223,7 +292,8 @@ export class ClientChecks {
     this.#board.checked('lease-floor', op.returnedAt);
     const until = op.invokedAt + (Number(answer.ttl) * 1_000_000) / this.#clockRateMax;
     const known = this.#leases.get(answer.id);
-    if (known === undefined || known.until < until) this.#leases.set(answer.id, { until, by: operationText(op) });
+    if (known === undefined || known.until < until)
+      this.#leases.set(answer.id, { until, by: operationText(op) });
   }
 
   /** A lease was not found. */
@@ -244,7 +314,9 @@ export class ClientChecks {
 }
 
 const leasesOf = ({ success, failure }: TxnRequest): readonly bigint[] =>
-  [...success, ...failure].flatMap((action) => (action.type === 'put' && action.lease !== 0n ? [action.lease] : []));
+  [...success, ...failure].flatMap((action) =>
+    action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
+  );
 
 const hasWritten = (actions: readonly Action[], { results }: TxnAnswer): boolean =>
   actions.some(({ type }, i) => {
@@ -252,4 +324,5 @@ const hasWritten = (actions: readonly Action[], { results }: TxnAnswer): boolean
     return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);
   });
 
-const valueText = (value: string | undefined): string => (value === undefined ? 'deleted' : JSON.stringify(value.slice(0, 24)));
+const valueText = (value: string | undefined): string =>
+  value === undefined ? 'deleted' : JSON.stringify(value.slice(0, 24));

@@ -4,7 +4,11 @@ import { isRunning } from '#sim/state/sim-state.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/answers.ts';
 import { V2Checks, type SavedV2Checks } from '#analysis/checker/live/v2.ts';
-import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
 /** Applied indexes whose revision is remembered; the oldest are forgotten. */
@@ -26,7 +30,9 @@ export class ClusterChecks {
   readonly v2: V2Checks;
   readonly #board: PropertyTracker;
   /** The revision after each applied index, and the member that showed it first. */
-  readonly #revisions = new BoundedMap<number, readonly [revision: number, by: string]>(REVISIONS_MAX);
+  readonly #revisions = new BoundedMap<number, readonly [revision: number, by: string]>(
+    REVISIONS_MAX,
+  );
   /** The newest term that had a leader. */
   #ledTerm = 0;
   /** When a member was last seen leading an older term, virtual µs. */
@@ -55,10 +61,18 @@ export class ClusterChecks {
   }
 
   /** Checks a member after a step. @param slots all members of the run */
-  look(at: number, { name, cluster }: SimMember, status: NonNullable<SimMember['status']>, slots: readonly SimMember[]): void {
+  look(
+    at: number,
+    { name, cluster }: SimMember,
+    status: NonNullable<SimMember['status']>,
+    slots: readonly SimMember[],
+  ): void {
     if (status.role === 'leader') this.#ledTerm = Math.max(this.#ledTerm, status.term);
     const isDeposed = (slot: SimMember): boolean =>
-      slot.status?.role === 'leader' && slot.status.term < this.#ledTerm && isRunning(slot) && slot.cluster?.id === cluster?.id;
+      slot.status?.role === 'leader' &&
+      slot.status.term < this.#ledTerm &&
+      isRunning(slot) &&
+      slot.cluster?.id === cluster?.id;
     if (slots.some(isDeposed)) this.#deposedAt = at;
     // Members that applied the same entries have the same revision.
     const { applied, revision } = status;

@@ -1,7 +1,11 @@
 /** The key changes that responses and watch events have shown so far. The history is bounded and may have gaps. */
 
 import type { Version } from '#analysis/checker/history/operations.ts';
-import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
 
 /** Changes that are remembered; the oldest are forgotten. */
 const CHANGES_MAX = 10_000;
@@ -29,7 +33,9 @@ function parseId(id: string): readonly [key: string, revision: number] {
 }
 
 export class KnownChanges {
-  readonly #changes = new BoundedMap<string, KnownChange>(CHANGES_MAX, (id) => this.#unindex(...parseId(id)));
+  readonly #changes = new BoundedMap<string, KnownChange>(CHANGES_MAX, (id) =>
+    this.#unindex(...parseId(id)),
+  );
   /** The revisions of each key's known changes, ascending. */
   readonly #revisions = new Map<string, number[]>();
 
@@ -44,7 +50,11 @@ export class KnownChanges {
     if (key.length > KEY_MAX) return undefined;
     const id = idOf(key, revision);
     const value = change.value === undefined ? undefined : shortened(change.value);
-    const whole = change.whole && { create: change.whole.create, version: change.whole.version, lease: change.whole.lease };
+    const whole = change.whole && {
+      create: change.whole.create,
+      version: change.whole.version,
+      lease: change.whole.lease,
+    };
     const known = this.#changes.get(id);
     if (known === undefined) {
       this.#index(key, revision);
@@ -52,7 +62,8 @@ export class KnownChanges {
       return undefined;
     }
     if (known.value !== value || !isSameWhole(known.whole, whole)) return known;
-    if (known.whole === undefined && whole !== undefined) this.#changes.set(id, { revision, value, whole, by: known.by });
+    if (known.whole === undefined && whole !== undefined)
+      this.#changes.set(id, { revision, value, whole, by: known.by });
     return undefined;
   }
 
@@ -88,10 +99,13 @@ export class KnownChanges {
 function shortened(value: string): string {
   if (value.length <= VALUE_MAX) return value;
   let hash = 0x811c9dc5;
-  for (let i = VALUE_MAX; i < value.length; i++) hash = Math.imul(hash ^ value.charCodeAt(i), 0x01000193);
+  for (let i = VALUE_MAX; i < value.length; i++)
+    hash = Math.imul(hash ^ value.charCodeAt(i), 0x01000193);
   // Joining copies the prefix. In V8, a concatenated slice would keep the whole value alive.
   return [value.slice(0, VALUE_MAX), value.length, hash].join(' ');
 }
 
 const isSameWhole = (a: KnownChange['whole'], b: KnownChange['whole']): boolean =>
-  a === undefined || b === undefined || (a.create === b.create && a.version === b.version && a.lease === b.lease);
+  a === undefined ||
+  b === undefined ||
+  (a.create === b.create && a.version === b.version && a.lease === b.lease);

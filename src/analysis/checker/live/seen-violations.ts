@@ -19,12 +19,16 @@ export class SeenViolations {
   };
 
   /** Names of the properties that were found violated in the present world. */
-  readonly names = (): readonly string[] => this.#checks?.board.violations.map(({ property }) => property) ?? [];
+  readonly names = (): readonly string[] =>
+    this.#checks?.board.violations.map(({ property }) => property) ?? [];
 
   /** Another world begins. */
   begun(sim: Simulator): void {
     this.#sim = sim;
-    this.#checks = new LiveChecks(() => this.#sim, sim.options.profile, { keeps: false, clockRateMax: 1 });
+    this.#checks = new LiveChecks(() => this.#sim, sim.options.profile, {
+      keeps: false,
+      clockRateMax: 1,
+    });
   }
 
   /** An instant of it was played. @param actors members that did something in it */

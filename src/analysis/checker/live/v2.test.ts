@@ -10,12 +10,34 @@ class Stage {
   #call = 0;
 
   /** A request between two moments (ms), answered by a member at an index. */
-  ask(client: string, [from, to]: readonly [number, number], method: string, target: string, index: number, answer: unknown): this {
+  ask(
+    client: string,
+    [from, to]: readonly [number, number],
+    method: string,
+    target: string,
+    index: number,
+    answer: unknown,
+  ): this {
     const call = ++this.#call;
     const member = client === 'far' ? 2 : 1;
-    this.#checks.hear(client, call, { type: 'open', process: client, member, method, target, body: utf8('') }, from * 1000);
-    this.#checks.hear(client, call, { type: 'http-head', status: 200, headers: [['X-Etcd-Index', `${index}`]] }, to * 1000);
-    this.#checks.hear(client, call, { type: 'http-body', body: utf8(JSON.stringify(answer)), last: true }, to * 1000);
+    this.#checks.hear(
+      client,
+      call,
+      { type: 'open', process: client, member, method, target, body: utf8('') },
+      from * 1000,
+    );
+    this.#checks.hear(
+      client,
+      call,
+      { type: 'http-head', status: 200, headers: [['X-Etcd-Index', `${index}`]] },
+      to * 1000,
+    );
+    this.#checks.hear(
+      client,
+      call,
+      { type: 'http-body', body: utf8(JSON.stringify(answer)), last: true },
+      to * 1000,
+    );
     return this;
   }
 
@@ -26,7 +48,14 @@ class Stage {
     });
   }
 
-  get(client: string, times: readonly [number, number], query: string, index: number, value: string, modified: number): this {
+  get(
+    client: string,
+    times: readonly [number, number],
+    query: string,
+    index: number,
+    value: string,
+    modified: number,
+  ): this {
     const node = { key: '/k', value, modifiedIndex: modified, createdIndex: modified };
     return this.ask(client, times, 'GET', `/v2/keys/k${query}`, index, { action: 'get', node });
   }
@@ -47,7 +76,10 @@ it('has nothing against writes in the order of their indexes, quorum reads of th
 });
 
 it.each([
-  ['a quorum read that misses an acknowledged write', (s: Stage) => s.get('b', [10, 12], '?quorum=true', 7, '1', 7)],
+  [
+    'a quorum read that misses an acknowledged write',
+    (s: Stage) => s.get('b', [10, 12], '?quorum=true', 7, '1', 7),
+  ],
   ['a local read of a state that never was', (s: Stage) => s.get('far', [10, 12], '', 8, '1', 7)],
   ['a value that nobody wrote', (s: Stage) => s.get('far', [10, 12], '', 8, 'x', 8)],
   ['two writes of one index', (s: Stage) => s.set('b', [4, 12], '3', 8)],

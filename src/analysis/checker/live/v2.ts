@@ -8,7 +8,11 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
-import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
 /** Writes and sessions that are remembered; the oldest are forgotten. */
@@ -63,7 +67,10 @@ export class V2Checks {
   readonly #open = new Map<string, OpenRequest>();
   readonly #known = new KnownChanges();
   readonly #writers = new BoundedMap<number, string>(REMEMBERED_MAX);
-  readonly #sessions = new BoundedMap<string, { readonly index: number; readonly returnedAt: number; readonly by: string }>(REMEMBERED_MAX);
+  readonly #sessions = new BoundedMap<
+    string,
+    { readonly index: number; readonly returnedAt: number; readonly by: string }
+  >(REMEMBERED_MAX);
   #newest: Floor = { index: 0, by: '' };
 
   constructor(board: PropertyTracker) {
@@ -103,9 +110,21 @@ export class V2Checks {
     const name = `${client}#${call}`;
     if (event.type === 'open') {
       const { target } = event;
-      if (target === undefined || !target.startsWith(PATH) || /[?&](?:wait|recursive)=true/.test(target)) return;
+      if (
+        target === undefined ||
+        !target.startsWith(PATH) ||
+        /[?&](?:wait|recursive)=true/.test(target)
+      )
+        return;
       const isQuorum = event.method !== 'GET' || /[?&]quorum=true/.test(target);
-      const common = { name, session: `${client} ${event.member}`, method: event.method, target, isQuorum, invokedAt: at };
+      const common = {
+        name,
+        session: `${client} ${event.member}`,
+        method: event.method,
+        target,
+        isQuorum,
+        invokedAt: at,
+      };
       this.#open.set(name, { floor: this.#newest, status: 0, index: 0, body: '', ...common });
       return;
     }
@@ -113,7 +132,9 @@ export class V2Checks {
     if (request === undefined) return;
     if (event.type === 'http-head') {
       request.status = event.status;
-      request.index = Number(event.headers.find(([header]) => header.toLowerCase() === 'x-etcd-index')?.[1] ?? 0);
+      request.index = Number(
+        event.headers.find(([header]) => header.toLowerCase() === 'x-etcd-index')?.[1] ?? 0,
+      );
     } else if (event.type === 'http-body') {
       request.body += textOf(event.body);
       if (!event.last) return;
@@ -123,7 +144,14 @@ export class V2Checks {
   }
 
   #report({ name }: OpenRequest, at: number, detail: string, ...events: readonly string[]): void {
-    this.#board.violated({ property: 'v2-order', members: [name], index: 0, at: simTime(at), detail, events });
+    this.#board.violated({
+      property: 'v2-order',
+      members: [name],
+      index: 0,
+      at: simTime(at),
+      detail,
+      events,
+    });
   }
 
   #close(request: OpenRequest, at: number): void {
@@ -131,7 +159,8 @@ export class V2Checks {
     const answer = request.status < 300 ? answerOf(request.body) : undefined;
     const text = `${request.name}, ${(request.invokedAt / 1000).toFixed(3)} ms to ${(at / 1000).toFixed(3)} ms: ${request.method} ${request.target} → ${request.status}, index ${request.index}${answer === undefined ? '' : `, modified ${answer.modified}`}`;
     this.#checkSession(request, at, text);
-    if (answer !== undefined && request.method !== 'GET') this.#takeWrite(request, answer, at, text);
+    if (answer !== undefined && request.method !== 'GET')
+      this.#takeWrite(request, answer, at, text);
     else if (request.method === 'GET') this.#checkRead(request, answer, at, text);
   }
 
@@ -140,15 +169,27 @@ export class V2Checks {
     const before = this.#sessions.get(session);
     if (before !== undefined && index < before.index) {
       if (before.returnedAt < invokedAt)
-        this.#report(request, at, `the member answered with index ${index} after ${before.index}`, before.by, text);
+        this.#report(
+          request,
+          at,
+          `the member answered with index ${index} after ${before.index}`,
+          before.by,
+          text,
+        );
       return;
     }
     this.#sessions.set(session, { index, returnedAt: at, by: text });
   }
 
-  #takeWrite(request: OpenRequest, { key, value, modified, isDirectory }: Answer, at: number, text: string): void {
+  #takeWrite(
+    request: OpenRequest,
+    { key, value, modified, isDirectory }: Answer,
+    at: number,
+    text: string,
+  ): void {
     const other = this.#writers.get(modified);
-    if (other !== undefined) this.#report(request, at, `index ${modified} was given to another write too`, other, text);
+    if (other !== undefined)
+      this.#report(request, at, `index ${modified} was given to another write too`, other, text);
     this.#writers.set(modified, text);
     if (modified <= request.floor.index)
       this.#report(
@@ -166,10 +207,23 @@ export class V2Checks {
     if (index > this.#newest.index) this.#newest = { index, by };
   }
 
-  #learn(request: OpenRequest, key: string, revision: number, value: string | undefined, at: number, text: string): void {
+  #learn(
+    request: OpenRequest,
+    key: string,
+    revision: number,
+    value: string | undefined,
+    at: number,
+    text: string,
+  ): void {
     const known = this.#known.learn({ key, revision, value, whole: undefined, by: text });
     if (known !== undefined)
-      this.#report(request, at, `shows ${key} of index ${revision} otherwise than it was seen before`, known.by, text);
+      this.#report(
+        request,
+        at,
+        `shows ${key} of index ${revision} otherwise than it was seen before`,
+        known.by,
+        text,
+      );
   }
 
   #checkRead(request: OpenRequest, answer: Answer | undefined, at: number, text: string): void {
@@ -208,8 +262,19 @@ function answerOf(body: string): Answer | undefined {
     return undefined;
   }
   const { action, node } = parsed ?? {};
-  if (typeof action !== 'string' || typeof node?.key !== 'string' || typeof node.modifiedIndex !== 'number') return undefined;
+  if (
+    typeof action !== 'string' ||
+    typeof node?.key !== 'string' ||
+    typeof node.modifiedIndex !== 'number'
+  )
+    return undefined;
   const isGone = action === 'delete' || action === 'compareAndDelete' || action === 'expire';
   const value = isGone || typeof node.value !== 'string' ? undefined : node.value;
-  return { action, key: node.key, value, isDirectory: node.dir === true, modified: node.modifiedIndex };
+  return {
+    action,
+    key: node.key,
+    value,
+    isDirectory: node.dir === true,
+    modified: node.modifiedIndex,
+  };
 }

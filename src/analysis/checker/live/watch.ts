@@ -26,7 +26,9 @@ interface Progress {
 }
 
 /** The progress of each open watch, in the order in which the watches were passed to `save`. */
-export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & { readonly lastKeys: readonly string[] })[];
+export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & {
+  readonly lastKeys: readonly string[];
+})[];
 
 /** Mutable; one for each run. */
 export class WatchChecks {
@@ -49,7 +51,13 @@ export class WatchChecks {
 
   load(saved: SavedWatchChecks, open: readonly Watch[]): void {
     for (const [i, { name, last, lastKeys, isFragment, bookmark }] of saved.entries())
-      this.#progress.set(assertDefined(open[i], 'a saved watch'), { name, last, lastKeys: new Set(lastKeys), isFragment, bookmark });
+      this.#progress.set(assertDefined(open[i], 'a saved watch'), {
+        name,
+        last,
+        lastKeys: new Set(lastKeys),
+        isFragment,
+        bookmark,
+      });
   }
 
   /** @param known the changes seen in the watch's cluster */
@@ -63,7 +71,12 @@ export class WatchChecks {
       return;
     }
     if (!progress.isFragment && events[0]?.kv.mod === progress.last)
-      this.#report('watch-atomic', progress, at, `revision ${progress.last} was split over two answers`);
+      this.#report(
+        'watch-atomic',
+        progress,
+        at,
+        `revision ${progress.last} was split over two answers`,
+      );
     for (const event of events) this.#checkEvent(watch, progress, event, at, known);
     for (const property of ALWAYS) this.#board.checked(property, at);
     progress.isFragment = fragment;
@@ -78,21 +91,42 @@ export class WatchChecks {
     return fresh;
   }
 
-  #report(property: Property, { name }: Progress, at: number, detail: string, ...events: readonly string[]): void {
+  #report(
+    property: Property,
+    { name }: Progress,
+    at: number,
+    detail: string,
+    ...events: readonly string[]
+  ): void {
     this.#board.violated({ property, members: [name], index: 0, at: simTime(at), detail, events });
   }
 
-  #checkEvent(watch: Watch, progress: Progress, event: WatchedEvent, at: number, known: KnownChanges): void {
+  #checkEvent(
+    watch: Watch,
+    progress: Progress,
+    event: WatchedEvent,
+    at: number,
+    known: KnownChanges,
+  ): void {
     const { kv, type } = event;
     const text = eventText(type, kv);
-    if (!isInRange(kv.key, watch.range)) this.#report('watch-filter', progress, at, `${text} lies outside of its range`);
-    if (type === 'put' ? watch.noPut : watch.noDelete) this.#report('watch-filter', progress, at, `${text} was filtered out`);
-    if (kv.mod < progress.last) this.#report('watch-ordered', progress, at, `${text} came after revision ${progress.last}`);
-    if (kv.mod === progress.last && progress.lastKeys.has(kv.key)) this.#report('watch-unique', progress, at, `${text} came twice`);
+    if (!isInRange(kv.key, watch.range))
+      this.#report('watch-filter', progress, at, `${text} lies outside of its range`);
+    if (type === 'put' ? watch.noPut : watch.noDelete)
+      this.#report('watch-filter', progress, at, `${text} was filtered out`);
+    if (kv.mod < progress.last)
+      this.#report('watch-ordered', progress, at, `${text} came after revision ${progress.last}`);
+    if (kv.mod === progress.last && progress.lastKeys.has(kv.key))
+      this.#report('watch-unique', progress, at, `${text} came twice`);
     if (kv.mod < (watch.startRevision > 0 ? watch.startRevision : watch.createdRevision + 1))
       this.#report('watch-resumable', progress, at, `${text} lies before its start`);
     if (kv.mod <= progress.bookmark)
-      this.#report('watch-bookmarkable', progress, at, `${text} came after a notice of revision ${progress.bookmark}`);
+      this.#report(
+        'watch-bookmarkable',
+        progress,
+        at,
+        `${text} came after a notice of revision ${progress.bookmark}`,
+      );
     this.#checkContent(watch, progress, event, at, known);
     if (kv.mod > progress.last) {
       progress.last = kv.mod;
@@ -101,12 +135,22 @@ export class WatchChecks {
     progress.lastKeys.add(kv.key);
   }
 
-  #checkContent(watch: Watch, progress: Progress, { kv, type, previous }: WatchedEvent, at: number, known: KnownChanges): void {
+  #checkContent(
+    watch: Watch,
+    progress: Progress,
+    { kv, type, previous }: WatchedEvent,
+    at: number,
+    known: KnownChanges,
+  ): void {
     const text = eventText(type, kv);
     const before = known.lastAt(kv.key, kv.mod - 1);
     // Of one key a watch tells each change: one that somebody knows of, after the last that was told, and that has not
     // come, is missing.
-    if (before !== undefined && before.revision > progress.last && before.revision >= (watch.startRevision || watch.createdRevision + 1)) {
+    if (
+      before !== undefined &&
+      before.revision > progress.last &&
+      before.revision >= (watch.startRevision || watch.createdRevision + 1)
+    ) {
       const isWanted = before.value === undefined ? !watch.noDelete : !watch.noPut;
       const isForgotten = this.#isOldRelease && before.value === undefined;
       if (isWanted && !isForgotten)
@@ -121,14 +165,34 @@ export class WatchChecks {
     if (type === 'put' && (kv.create === kv.mod) !== (kv.version === 1))
       this.#report('watch-is-create', progress, at, `${text} shows ${versionText(kv)}`);
     if (previous !== undefined && before !== undefined && previous.mod < before.revision)
-      this.#report('watch-prev-kv', progress, at, `${text} shows ${versionText(previous)} before it`, before.by);
+      this.#report(
+        'watch-prev-kv',
+        progress,
+        at,
+        `${text} shows ${versionText(previous)} before it`,
+        before.by,
+      );
     const whole = type === 'put' ? kv : undefined;
-    const other = known.learn({ key: kv.key, revision: kv.mod, value: whole?.value, whole, by: `${progress.name}: ${text}` });
-    if (other !== undefined) this.#report('watch-reliable', progress, at, `${text} is told otherwise than it was seen before`, other.by);
+    const other = known.learn({
+      key: kv.key,
+      revision: kv.mod,
+      value: whole?.value,
+      whole,
+      by: `${progress.name}: ${text}`,
+    });
+    if (other !== undefined)
+      this.#report(
+        'watch-reliable',
+        progress,
+        at,
+        `${text} is told otherwise than it was seen before`,
+        other.by,
+      );
   }
 }
 
-const eventText = (type: WatchedEvent['type'], kv: WatchedEvent['kv']): string => `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
+const eventText = (type: WatchedEvent['type'], kv: WatchedEvent['kv']): string =>
+  `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
 
 const ALWAYS = [
   'watch-filter',

@@ -276,31 +276,73 @@ play run 10s`,
 ];
 
 describe('a wrong decision', () => {
-  it.each(CASES)('$kind: $does, against $reason, breaks $breaks', ({ kind, does, reason, member, breaks, script }) => {
-    const person = new Person(({ own, choices, message, standing, ...question }) => {
-      // Before the cluster serves, nobody was promised anything.
-      const isMeant = question.kind === kind && own.reason === reason && (does !== 'acknowledge' || standing.status.commit >= 8);
-      const chosen = choices.findLast((choice) => choice.does === does);
-      return isMeant && chosen && guaranteeAtRisk(kind, chosen, own, message, standing) === breaks ? chosen : undefined;
-    }, member);
-    const scenario = { text: `${script}\n`, broken: [], disruption: false, atEnd: 'nothing' } as const;
-    const sound = playChecked(scenario, createEtcdHost());
-    expect(sound.violations).toEqual([]);
-    const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
-    expect(person.wrong.length).toBeGreaterThan(0);
-    expect(violations.map(({ property }) => property)).toContain(breaks);
-  });
+  it.each(CASES)(
+    '$kind: $does, against $reason, breaks $breaks',
+    ({ kind, does, reason, member, breaks, script }) => {
+      const person = new Person(({ own, choices, message, standing, ...question }) => {
+        // Before the cluster serves, nobody was promised anything.
+        const isMeant =
+          question.kind === kind &&
+          own.reason === reason &&
+          (does !== 'acknowledge' || standing.status.commit >= 8);
+        const chosen = choices.findLast((choice) => choice.does === does);
+        return isMeant && chosen && guaranteeAtRisk(kind, chosen, own, message, standing) === breaks
+          ? chosen
+          : undefined;
+      }, member);
+      const scenario = {
+        text: `${script}\n`,
+        broken: [],
+        disruption: false,
+        atEnd: 'nothing',
+      } as const;
+      const sound = playChecked(scenario, createEtcdHost());
+      expect(sound.violations).toEqual([]);
+      const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
+      expect(person.wrong.length).toBeGreaterThan(0);
+      expect(violations.map(({ property }) => property)).toContain(breaks);
+    },
+  );
 });
 
 /** Decisions that cost time at most: where they come up, and how. `reason`: of the member's own step; left out: any. */
-const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & { readonly reason?: OwnReason })[] = [
+const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & {
+  readonly reason?: OwnReason;
+})[] = [
   { kind: 'vote', does: 'refuse', member: 'etcd-2', script: ELECTION },
   { kind: 'vote', does: 'ignore', member: 'etcd-2', script: ELECTION },
-  { kind: 'vote', does: 'grant', reason: 'in-lease', member: 'etcd-2', script: `${THREE}\nplay timeout etcd-3` },
-  { kind: 'pre-vote', does: 'refuse', member: 'etcd-2', script: ELECTION.replace('--prevote=false', '') },
-  { kind: 'pre-vote', does: 'ignore', member: 'etcd-2', script: ELECTION.replace('--prevote=false', '') },
-  { kind: 'pre-vote', does: 'grant', member: 'etcd-2', script: `${THREE.replace('--prevote=false', '')}\nplay timeout etcd-3` },
-  { kind: 'vote', does: 'grant', reason: 'follows-a-leader', member: 'etcd-5', script: LATE_CANDIDATE },
+  {
+    kind: 'vote',
+    does: 'grant',
+    reason: 'in-lease',
+    member: 'etcd-2',
+    script: `${THREE}\nplay timeout etcd-3`,
+  },
+  {
+    kind: 'pre-vote',
+    does: 'refuse',
+    member: 'etcd-2',
+    script: ELECTION.replace('--prevote=false', ''),
+  },
+  {
+    kind: 'pre-vote',
+    does: 'ignore',
+    member: 'etcd-2',
+    script: ELECTION.replace('--prevote=false', ''),
+  },
+  {
+    kind: 'pre-vote',
+    does: 'grant',
+    member: 'etcd-2',
+    script: `${THREE.replace('--prevote=false', '')}\nplay timeout etcd-3`,
+  },
+  {
+    kind: 'vote',
+    does: 'grant',
+    reason: 'follows-a-leader',
+    member: 'etcd-5',
+    script: LATE_CANDIDATE,
+  },
   {
     kind: 'votes',
     does: 'lead',
@@ -317,41 +359,84 @@ const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & { 
   { kind: 'old-leader', does: 'append', member: 'etcd-3', script: DEPOSED },
   { kind: 'other-leader', does: 'ignore', member: 'etcd-1', script: DEPOSED },
   { kind: 'commit', does: 'commit', member: 'etcd-1', script: PUTS },
-  { kind: 'refused', does: 'ignore', member: 'etcd-1', script: `${THREE}\nplay isolate etcd-3\netcdctl put a 1\nplay heal` },
-  { kind: 'read', does: 'ignore', member: 'etcd-1', script: `${THREE}\n&read at etcd-2: etcdctl get a` },
-  { kind: 'proposal', does: 'ignore', member: 'etcd-1', script: `${THREE}\n&put at etcd-2: etcdctl put a 1` },
-  { kind: 'timeout-now', does: 'ignore', member: 'etcd-2', script: `${THREE}\netcdctl move-leader 72ab37cc61e2023b` },
+  {
+    kind: 'refused',
+    does: 'ignore',
+    member: 'etcd-1',
+    script: `${THREE}\nplay isolate etcd-3\netcdctl put a 1\nplay heal`,
+  },
+  {
+    kind: 'read',
+    does: 'ignore',
+    member: 'etcd-1',
+    script: `${THREE}\n&read at etcd-2: etcdctl get a`,
+  },
+  {
+    kind: 'proposal',
+    does: 'ignore',
+    member: 'etcd-1',
+    script: `${THREE}\n&put at etcd-2: etcdctl put a 1`,
+  },
+  {
+    kind: 'timeout-now',
+    does: 'ignore',
+    member: 'etcd-2',
+    script: `${THREE}\netcdctl move-leader 72ab37cc61e2023b`,
+  },
 ];
 
 describe('a decision that is said to cost time at most', () => {
-  it.each(HARMLESS)('$kind: $does breaks nothing, and the cluster goes on', ({ kind, does, reason, member, script }) => {
-    // Whoever decides so for ever keeps the cluster from ever going on.
-    const person = new Person(({ own, choices, message, standing, ...question }) => {
-      // A member that starts tells the others of itself, and tries again only after seconds.
-      const isStarting = kind === 'proposal' && standing.status.commit < 8;
-      if (question.kind !== kind || isStarting || person.wrong.length >= 3 || own.reason !== (reason ?? own.reason)) return undefined;
-      return choices.find((each) => {
-        return (
-          each.does === does && !isSameDecision(each, own.decision) && guaranteeAtRisk(kind, each, own, message, standing) === undefined
-        );
-      });
-    }, member);
-    const text = `${script}\nplay until "leader" --within 60s\nplay run 3s\n&last at leader: etcdctl put last 1\nplay until "outcome last = ok" --within 20s\n`;
-    const { violations, failure } = playChecked(
-      { text, broken: [], disruption: false, atEnd: 'nothing', person: person.look },
-      createEtcdHost(),
-    );
-    expect({ failure, violations }).toEqual({ failure: undefined, violations: [] });
-    expect(person.wrong.length).toBeGreaterThan(0);
-  });
+  it.each(HARMLESS)(
+    '$kind: $does breaks nothing, and the cluster goes on',
+    ({ kind, does, reason, member, script }) => {
+      // Whoever decides so for ever keeps the cluster from ever going on.
+      const person = new Person(({ own, choices, message, standing, ...question }) => {
+        // A member that starts tells the others of itself, and tries again only after seconds.
+        const isStarting = kind === 'proposal' && standing.status.commit < 8;
+        if (
+          question.kind !== kind ||
+          isStarting ||
+          person.wrong.length >= 3 ||
+          own.reason !== (reason ?? own.reason)
+        )
+          return undefined;
+        return choices.find((each) => {
+          return (
+            each.does === does &&
+            !isSameDecision(each, own.decision) &&
+            guaranteeAtRisk(kind, each, own, message, standing) === undefined
+          );
+        });
+      }, member);
+      const text = `${script}\nplay until "leader" --within 60s\nplay run 3s\n&last at leader: etcdctl put last 1\nplay until "outcome last = ok" --within 20s\n`;
+      const { violations, failure } = playChecked(
+        { text, broken: [], disruption: false, atEnd: 'nothing', person: person.look },
+        createEtcdHost(),
+      );
+      expect({ failure, violations }).toEqual({ failure: undefined, violations: [] });
+      expect(person.wrong.length).toBeGreaterThan(0);
+    },
+  );
 });
 
 it('whoever says that it has a snapshot and keeps its log is stopped by etcd itself, and nothing is lost', () => {
-  const person = new Person(({ kind }) => (kind === 'snapshot' ? { does: 'acknowledge' } : undefined), 'etcd-3');
-  const scenario = { text: `${FAR_BEHIND}\nplay run 3s\n`, broken: [], disruption: false, atEnd: 'nothing' } as const;
+  const person = new Person(
+    ({ kind }) => (kind === 'snapshot' ? { does: 'acknowledge' } : undefined),
+    'etcd-3',
+  );
+  const scenario = {
+    text: `${FAR_BEHIND}\nplay run 3s\n`,
+    broken: [],
+    disruption: false,
+    atEnd: 'nothing',
+  } as const;
   const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
-  expect(new Set(violations.map(({ property }) => property))).toEqual(new Set(['durable-before-sent', 'crash']));
-  expect(violations.find(({ property }) => property === 'crash')?.detail).toMatch(/^tocommit\(\d+\) is out of range/);
+  expect(new Set(violations.map(({ property }) => property))).toEqual(
+    new Set(['durable-before-sent', 'crash']),
+  );
+  expect(violations.find(({ property }) => property === 'crash')?.detail).toMatch(
+    /^tocommit\(\d+\) is out of range/,
+  );
 });
 
 describe('a person who decides as the members would', () => {
@@ -370,13 +455,26 @@ describe('a person who decides as the members would', () => {
     const asked: PendingDecision[] = [];
     const person = new Person((question) => void asked.push(question));
     const sink = { block: (bytes: Uint8Array) => void events.push(...decodeTrace(bytes)) };
-    runChaos({ ...seedPlan(3, 3, 3_000_000, DEFAULT_MIX), person: person.look, sink }, createEtcdHost());
-    const deliveries = new Map(events.flatMap((event) => (event.type === 'message-delivered' ? [[event.sent, event.id]] : [])));
+    runChaos(
+      { ...seedPlan(3, 3, 3_000_000, DEFAULT_MIX), person: person.look, sink },
+      createEtcdHost(),
+    );
+    const deliveries = new Map(
+      events.flatMap((event) =>
+        event.type === 'message-delivered' ? [[event.sent, event.id]] : [],
+      ),
+    );
     const wrong = asked.flatMap(({ event, kind, message, standing, own }) => {
       const delivery = deliveries.get(eventIdFromNumber(event));
-      const done = events.flatMap((each) => (each.type === 'raft' && each.cause === delivery ? [decodeEvent(each.event)] : []));
+      const done = events.flatMap((each) =>
+        each.type === 'raft' && each.cause === delivery ? [decodeEvent(each.event)] : [],
+      );
       const real = ownStep(kind, message, standing, done);
-      return real !== undefined && isSameDecision(real.decision, own.decision) && real.reason === own.reason ? [] : [{ kind, own, real }];
+      return real !== undefined &&
+        isSameDecision(real.decision, own.decision) &&
+        real.reason === own.reason
+        ? []
+        : [{ kind, own, real }];
     });
     expect(asked.length).toBeGreaterThan(50);
     expect(wrong).toEqual([]);

@@ -76,6 +76,7 @@ export class Durable {
       this.commit = commit;
       this.to = last;
     }
-    for (const { entries, last } of this.#pending) if (entries > 0) this.to = Math.min(this.to, last - entries);
+    for (const { entries, last } of this.#pending)
+      if (entries > 0) this.to = Math.min(this.to, last - entries);
   }
 }

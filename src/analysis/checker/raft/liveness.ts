@@ -51,13 +51,22 @@ export class LivenessMonitor {
     const leadership = this.#leaderships.get(slot.actor);
     const { status, incarnation } = slot;
     const isLeading = slot.life === 'up' && status?.role === 'leader';
-    if (leadership !== undefined && (!isLeading || leadership.term !== status.term || leadership.incarnation !== incarnation)) {
+    if (
+      leadership !== undefined &&
+      (!isLeading || leadership.term !== status.term || leadership.incarnation !== incarnation)
+    ) {
       this.#leaderships.delete(slot.actor);
-      if (slot.life === 'up' && leadership.incarnation === incarnation) this.#onFall(sim, slot, leadership);
+      if (slot.life === 'up' && leadership.incarnation === incarnation)
+        this.#onFall(sim, slot, leadership);
     }
     if (!isLeading) return;
     const now = sim.now;
-    const known = this.#leaderships.get(slot.actor) ?? { incarnation, term: status.term, unheardSince: Infinity, heardSince: Infinity };
+    const known = this.#leaderships.get(slot.actor) ?? {
+      incarnation,
+      term: status.term,
+      unheardSince: Infinity,
+      heardSince: Infinity,
+    };
     this.#leaderships.set(slot.actor, known);
     const isHeard = hasQuorum(sim, slot);
     known.heardSince = isHeard ? Math.min(known.heardSince, now) : Infinity;
@@ -75,7 +84,11 @@ export class LivenessMonitor {
   }
 
   #onFall(sim: Simulator, slot: SimMember, leadership: Leadership): void {
-    if (!this.#watchesDisruption || sim.now - leadership.heardSince < CALM_TIMEOUTS * sim.options.electionMicros) return;
+    if (
+      !this.#watchesDisruption ||
+      sim.now - leadership.heardSince < CALM_TIMEOUTS * sim.options.electionMicros
+    )
+      return;
     this.violations.push({
       property: 'disruption',
       members: [slot.name],
@@ -94,7 +107,9 @@ function hasQuorum({ core }: Simulator, leader: SimMember): boolean {
     if (slot === undefined || slot === leader) return slot === leader;
     const { links } = core;
     return (
-      slot.life === 'up' && !links.isBlocked(links.get(leader.actor, slot.actor)) && !links.isBlocked(links.get(slot.actor, leader.actor))
+      slot.life === 'up' &&
+      !links.isBlocked(links.get(leader.actor, slot.actor)) &&
+      !links.isBlocked(links.get(slot.actor, leader.actor))
     );
   });
   return near.length > voters.length / 2;

@@ -4,7 +4,11 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
 /** Entries that are remembered; the oldest are forgotten. */
@@ -52,14 +56,20 @@ export class LogCells {
       const known = this.#known.get(key);
       if (known === undefined || (known.before === 0 && before !== 0 && known.text === text))
         this.#known.set(key, { text, before, by: name });
-      else if (known.text !== text || (before !== 0 && known.before !== 0 && known.before !== before))
+      else if (
+        known.text !== text ||
+        (before !== 0 && known.before !== 0 && known.before !== before)
+      )
         this.#board.violated({
           property: 'log-matching',
           at: simTime(at),
           members: [known.by, name],
           index,
           detail: `both have an entry of term ${term} there, and their logs up to it differ`,
-          events: [`${known.by}: ${known.text}, after one of term ${known.before}`, `${name}: ${text}, after one of term ${before}`],
+          events: [
+            `${known.by}: ${known.text}, after one of term ${known.before}`,
+            `${name}: ${text}, after one of term ${before}`,
+          ],
         });
     }
   }

@@ -15,12 +15,18 @@ function rig(count = 3) {
     {
       cells: (actor, from, to) =>
         (logs[actor - 1] ?? []).flatMap((text, i) =>
-          i + 1 >= from && i + 1 <= to ? [{ index: i + 1, term: Number.parseInt(text, 10), digest: text.length }] : [],
+          i + 1 >= from && i + 1 <= to
+            ? [{ index: i + 1, term: Number.parseInt(text, 10), digest: text.length }]
+            : [],
         ),
     },
   );
   let now = 0;
-  const show = (actor: number, log: string, more: Partial<MemberStatus> & { incarnation?: number } = {}) => {
+  const show = (
+    actor: number,
+    log: string,
+    more: Partial<MemberStatus> & { incarnation?: number } = {},
+  ) => {
     const entries = log === '' ? [] : log.split(' ');
     logs[actor - 1] = entries;
     const lastTerm = Number.parseInt(entries.at(-1) ?? '0', 10);
@@ -102,10 +108,14 @@ describe('each property is seen to be broken', () => {
   it('Leader Completeness: a leader without a committed entry, and one with another in its place', () => {
     const one = rig();
     one.show(1, '1 1', { role: 'leader', term: 1, commit: 2 });
-    expect(one.show(2, '1', { role: 'leader', term: 2, commit: 1 })).toEqual(['leader-completeness 2 etcd-2,etcd-1']);
+    expect(one.show(2, '1', { role: 'leader', term: 2, commit: 1 })).toEqual([
+      'leader-completeness 2 etcd-2,etcd-1',
+    ]);
     const other = rig();
     other.show(1, '1 2', { role: 'leader', term: 2, commit: 2 });
-    expect(other.show(2, '1 3', { role: 'leader', term: 4, commit: 1 })).toEqual(['leader-completeness 2 etcd-2,etcd-1']);
+    expect(other.show(2, '1 3', { role: 'leader', term: 4, commit: 1 })).toEqual([
+      'leader-completeness 2 etcd-2,etcd-1',
+    ]);
   });
 
   it('State Machine Safety: different entries committed at one index', () => {
@@ -116,10 +126,14 @@ describe('each property is seen to be broken', () => {
 
   it('State Machine Safety: committed beyond the log, applied beyond the commit, another revision after the same entries', () => {
     expect(rig().show(1, '1', { commit: 2 })).toEqual(['state-machine-safety 2 etcd-1']);
-    expect(rig().show(1, '1 1', { commit: 1, applied: 2 })).toEqual(['state-machine-safety 2 etcd-1']);
+    expect(rig().show(1, '1 1', { commit: 1, applied: 2 })).toEqual([
+      'state-machine-safety 2 etcd-1',
+    ]);
     const { show } = rig();
     show(1, '1 1', { commit: 2, revision: 2 });
-    expect(show(2, '1 1', { commit: 2, revision: 3 })).toEqual(['state-machine-safety 2 etcd-1,etcd-2']);
+    expect(show(2, '1 1', { commit: 2, revision: 3 })).toEqual([
+      'state-machine-safety 2 etcd-1,etcd-2',
+    ]);
   });
 
   it('terms and commit indexes that fall', () => {

@@ -37,7 +37,13 @@ interface Watched {
   lastIndex: number;
 }
 
-const watched = (name: string): Watched => ({ name, incarnation: 0, status: undefined, log: new Map(), lastIndex: 0 });
+const watched = (name: string): Watched => ({
+  name,
+  incarnation: 0,
+  status: undefined,
+  log: new Map(),
+  lastIndex: 0,
+});
 
 /** A committed entry, and who committed it first. */
 interface Committed extends Place {
@@ -85,7 +91,13 @@ export class SafetyChecker {
   }
 
   /** Looks at a member after a step. @param name of one that was not there at the start */
-  observe(at: SimTime, actor: number, incarnation: number, status: MemberStatus, name = `member ${actor}`): void {
+  observe(
+    at: SimTime,
+    actor: number,
+    incarnation: number,
+    status: MemberStatus,
+    name = `member ${actor}`,
+  ): void {
     const member = (this.#members[actor - 1] ??= watched(name));
     const before = member.incarnation === incarnation ? member.status : undefined;
     if (before !== undefined && isUnchanged(before, status)) return;
@@ -108,18 +120,50 @@ export class SafetyChecker {
     if (status.role === 'leader') this.#checkLeader(at, member, before, status);
   }
 
-  #report(property: Property, at: SimTime, members: readonly string[], index: number, detail: string): void {
-    if (this.violations.length < VIOLATIONS_MAX) this.violations.push({ property, members, index, at, detail });
+  #report(
+    property: Property,
+    at: SimTime,
+    members: readonly string[],
+    index: number,
+    detail: string,
+  ): void {
+    if (this.violations.length < VIOLATIONS_MAX)
+      this.violations.push({ property, members, index, at, detail });
   }
 
   #checkMonotone(at: SimTime, member: Watched, before: MemberStatus, now: MemberStatus): void {
-    if (now.term < before.term) this.#report('monotone-term', at, [member.name], 0, `term fell from ${before.term} to ${now.term}`);
+    if (now.term < before.term)
+      this.#report(
+        'monotone-term',
+        at,
+        [member.name],
+        0,
+        `term fell from ${before.term} to ${now.term}`,
+      );
     if (now.commit < before.commit)
-      this.#report('monotone-commit', at, [member.name], now.commit, `commit index fell from ${before.commit} to ${now.commit}`);
+      this.#report(
+        'monotone-commit',
+        at,
+        [member.name],
+        now.commit,
+        `commit index fell from ${before.commit} to ${now.commit}`,
+      );
     if (now.applied < before.applied)
-      this.#report('monotone-commit', at, [member.name], now.applied, `applied index fell from ${before.applied} to ${now.applied}`);
+      this.#report(
+        'monotone-commit',
+        at,
+        [member.name],
+        now.applied,
+        `applied index fell from ${before.applied} to ${now.applied}`,
+      );
     if (now.revision < before.revision)
-      this.#report('monotone-commit', at, [member.name], now.applied, `revision fell from ${before.revision} to ${now.revision}`);
+      this.#report(
+        'monotone-commit',
+        at,
+        [member.name],
+        now.applied,
+        `revision fell from ${before.revision} to ${now.revision}`,
+      );
   }
 
   /** Takes in what changed at the end of a log, and checks Log Matching for it. */
@@ -134,9 +178,15 @@ export class SafetyChecker {
       for (const cell of this.#probe.cells(actor, low, from)) cells.set(cell.index, cell);
       const anchor = cells.get(low);
       from = low - 1;
-      if (anchor !== undefined && low <= member.lastIndex && member.log.get(low)?.term === anchor.term) break;
+      if (
+        anchor !== undefined &&
+        low <= member.lastIndex &&
+        member.log.get(low)?.term === anchor.term
+      )
+        break;
     }
-    for (let index = status.lastIndex + 1; index <= member.lastIndex; index++) member.log.delete(index);
+    for (let index = status.lastIndex + 1; index <= member.lastIndex; index++)
+      member.log.delete(index);
     for (let index = from + 1; index <= status.lastIndex; index++) {
       const cell = cells.get(index);
       if (cell === undefined) continue;
@@ -186,7 +236,10 @@ export class SafetyChecker {
       } else if (known === undefined) {
         this.#committed.set(index, { term: place.term, chain: place.chain, by: member.name });
         this.#commitMax = Math.max(this.#commitMax, index);
-      } else if (known.term !== place.term || (known.chain !== undefined && place.chain !== undefined && known.chain !== place.chain)) {
+      } else if (
+        known.term !== place.term ||
+        (known.chain !== undefined && place.chain !== undefined && known.chain !== place.chain)
+      ) {
         this.#report(
           'state-machine-safety',
           at,
@@ -201,9 +254,16 @@ export class SafetyChecker {
   /** Members that applied the same entries have the same revision. */
   #checkApplied(at: SimTime, member: Watched, status: MemberStatus): void {
     if (status.applied > status.commit)
-      this.#report('state-machine-safety', at, [member.name], status.applied, `applied ${status.applied}, committed only ${status.commit}`);
+      this.#report(
+        'state-machine-safety',
+        at,
+        [member.name],
+        status.applied,
+        `applied ${status.applied}, committed only ${status.commit}`,
+      );
     const known = this.#revisions.get(status.applied);
-    if (known === undefined) this.#revisions.set(status.applied, { revision: status.revision, by: member.name });
+    if (known === undefined)
+      this.#revisions.set(status.applied, { revision: status.revision, by: member.name });
     else if (known.revision !== status.revision)
       this.#report(
         'state-machine-safety',
@@ -214,13 +274,24 @@ export class SafetyChecker {
       );
   }
 
-  #checkLeader(at: SimTime, member: Watched, before: MemberStatus | undefined, status: MemberStatus): void {
+  #checkLeader(
+    at: SimTime,
+    member: Watched,
+    before: MemberStatus | undefined,
+    status: MemberStatus,
+  ): void {
     if (before?.role === 'leader' && before.term === status.term) return;
     const other = this.#leaders.get(status.term);
     if (other === undefined) this.#leaders.set(status.term, { name: member.name, id: status.id });
     // A machine may serve one member after another: each of them is somebody else.
     else if (other.name !== member.name || other.id !== status.id)
-      this.#report('election-safety', at, [other.name, member.name], 0, `both led in term ${status.term}`);
+      this.#report(
+        'election-safety',
+        at,
+        [other.name, member.name],
+        0,
+        `both led in term ${status.term}`,
+      );
     this.#checkComplete(at, member, status);
   }
 
@@ -233,9 +304,12 @@ export class SafetyChecker {
       if (
         place === undefined ||
         place.term !== committed.term ||
-        (place.chain !== undefined && committed.chain !== undefined && place.chain !== committed.chain)
+        (place.chain !== undefined &&
+          committed.chain !== undefined &&
+          place.chain !== committed.chain)
       ) {
-        const has = place === undefined ? `ends at ${status.lastIndex}` : `has one of term ${place.term}`;
+        const has =
+          place === undefined ? `ends at ${status.lastIndex}` : `has one of term ${place.term}`;
         this.#report(
           'leader-completeness',
           at,

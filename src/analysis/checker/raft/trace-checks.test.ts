@@ -36,7 +36,12 @@ const status = (actor: number, own: Partial<MemberStatus>): MemberStatus => ({
 /** A made-up cluster whose members say what a test wants them to. */
 class Stage {
   readonly board = new PropertyTracker();
-  readonly #checks = new TraceChecks(this.board, (actor) => ({ name: `etcd-${actor}`, folder: '', restores: 0, cluster: 'c' }));
+  readonly #checks = new TraceChecks(this.board, (actor) => ({
+    name: `etcd-${actor}`,
+    folder: '',
+    restores: 0,
+    cluster: 'c',
+  }));
   #at = 0;
 
   /** One step of a member: what it writes into the trace, and what it shows then. */
@@ -67,11 +72,25 @@ class Voice {
 
   started(last = 0): void {
     const at = logIndex(last);
-    this.raft({ type: 'raft-started', peers: ids, term: term(1), commit: 0, applied: 0, lastIndex: at, lastTerm: term(1) });
+    this.raft({
+      type: 'raft-started',
+      peers: ids,
+      term: term(1),
+      commit: 0,
+      applied: 0,
+      lastIndex: at,
+      lastTerm: term(1),
+    });
   }
 
   recovered(of: number, commit: number, lastIndex: number): void {
-    this.#out.emit('recovered', simTime(0), NO_EVENT, { snapshotIndex: 0, entries: 0, lastIndex, term: of, commit });
+    this.#out.emit('recovered', simTime(0), NO_EVENT, {
+      snapshotIndex: 0,
+      entries: 0,
+      lastIndex,
+      term: of,
+      commit,
+    });
     this.started(lastIndex);
   }
 
@@ -94,11 +113,25 @@ class Voice {
 
   sent(message: string, to: number, of: number, index = 0, reject = false): void {
     const rest = { logTerm: 0, entries: 0, commit: 0, bytes: 10 };
-    this.#out.emit('message-sent', simTime(0), NO_EVENT, { to: idOf(to), message, term: of, index, reject, ...rest });
+    this.#out.emit('message-sent', simTime(0), NO_EVENT, {
+      to: idOf(to),
+      message,
+      term: of,
+      index,
+      reject,
+      ...rest,
+    });
   }
 
   applied(index: number, of: number, what: string): void {
-    this.#out.emit('applied', simTime(0), NO_EVENT, { index, term: of, what, key: EMPTY_BYTES, revision: 1, request: 0n });
+    this.#out.emit('applied', simTime(0), NO_EVENT, {
+      index,
+      term: of,
+      what,
+      key: EMPTY_BYTES,
+      revision: 1,
+      request: 0n,
+    });
   }
 }
 
@@ -123,7 +156,9 @@ describe('a vote or an acknowledgement is on disk before it is sent (figure 2)',
       say.sent('MsgVoteResp', 3, 2, 0, true);
     });
     expect(sound.found).toEqual([]);
-    expect(sound.step(1, vote, (say) => say.sent('MsgVoteResp', 3, 2)).found).toEqual(['durable-before-sent']);
+    expect(sound.step(1, vote, (say) => say.sent('MsgVoteResp', 3, 2)).found).toEqual([
+      'durable-before-sent',
+    ]);
   });
 
   it('finds an acknowledgement of entries that are not, or no more, on disk', () => {
@@ -139,18 +174,28 @@ describe('a vote or an acknowledgement is on disk before it is sent (figure 2)',
       say.sent('MsgAppResp', 3, 2, 3);
     });
     expect(stage.found).toEqual([]);
-    expect(stage.step(1, { term: 3 }, (say) => say.sent('MsgAppResp', 3, 2, 4)).found).toEqual(['durable-before-sent']);
+    expect(stage.step(1, { term: 3 }, (say) => say.sent('MsgAppResp', 3, 2, 4)).found).toEqual([
+      'durable-before-sent',
+    ]);
   });
 
   it('finds a leader that counts itself before its own save is done', () => {
-    const counted = { type: 'commit-advanced', previous: 0, index: 6, reason: 'quorum', acks: [idOf(1), idOf(2)] } as const;
+    const counted = {
+      type: 'commit-advanced',
+      previous: 0,
+      index: 6,
+      reason: 'quorum',
+      acks: [idOf(1), idOf(2)],
+    } as const;
     const shown = { vote: idOf(1) };
     const stage = begin().step(1, shown, (say) => {
       say.save(1, 2, 1, 5, 5);
       say.saved(1);
       say.save(2, 2, 1, 1, 6);
     });
-    expect(stage.step(1, shown, (say) => say.raft({ ...counted, acks: [idOf(2), idOf(3)] })).found).toEqual([]);
+    expect(
+      stage.step(1, shown, (say) => say.raft({ ...counted, acks: [idOf(2), idOf(3)] })).found,
+    ).toEqual([]);
     expect(stage.step(1, shown, (say) => say.raft(counted)).found).toEqual(['durable-before-sent']);
   });
 });
@@ -170,7 +215,12 @@ describe('what was on disk does not fall over a restart', () => {
     ['another vote', { term: 4, vote: idOf(3), commit: 3 }, [4, 3, 6], ['monotone-vote']],
     ['a lower term', { term: 3, vote: NO_NODE, commit: 3 }, [3, 3, 6], ['monotone-term']],
     ['a lower commit index', { term: 4, vote: idOf(2), commit: 2 }, [4, 2, 6], ['monotone-commit']],
-    ['entries that are gone', { term: 4, vote: idOf(2), commit: 3 }, [4, 3, 5], ['durable-before-sent']],
+    [
+      'entries that are gone',
+      { term: 4, vote: idOf(2), commit: 3 },
+      [4, 3, 5],
+      ['durable-before-sent'],
+    ],
   ] as const)('finds %s', (_what, shown, [of, commit, last], wanted) => {
     expect(saved().step(1, shown, (say) => say.recovered(of, commit, last)).found).toEqual(wanted);
   });
@@ -182,8 +232,10 @@ describe('what was on disk does not fall over a restart', () => {
 
 describe('within a process', () => {
   it('a term, a commit index and a vote of one term stay', () => {
-    const stage = (): Stage => new Stage().step(1, { term: 3, vote: idOf(1), commit: 5 }, (say) => say.started());
-    const next = (shown: Partial<MemberStatus>) => stage().step(1, shown, (say) => say.saved(9)).found;
+    const stage = (): Stage =>
+      new Stage().step(1, { term: 3, vote: idOf(1), commit: 5 }, (say) => say.started());
+    const next = (shown: Partial<MemberStatus>) =>
+      stage().step(1, shown, (say) => say.saved(9)).found;
     expect(next({ term: 3, vote: idOf(1), commit: 6 })).toEqual([]);
     expect(next({ term: 4, vote: NO_NODE, commit: 6 })).toEqual([]);
     expect(next({ term: 3, vote: idOf(2), commit: 5 })).toEqual(['monotone-vote']);
@@ -192,23 +244,36 @@ describe('within a process', () => {
   });
 
   it('members are named; one that nobody has seen yet is told by its id', () => {
-    const stage = new Stage().step(2, { term: 3 }, (say) => say.started()).step(1, { term: 3, vote: idOf(2) }, (say) => say.started());
+    const stage = new Stage()
+      .step(2, { term: 3 }, (say) => say.started())
+      .step(1, { term: 3, vote: idOf(2) }, (say) => say.started());
     stage.step(1, { term: 3, vote: idOf(3) }, (say) => say.saved(9));
-    expect(stage.board.violations.map(({ detail }) => detail)).toEqual([`in term 3 it voted for etcd-2, then for ${idOf(3).toString(16)}`]);
+    expect(stage.board.violations.map(({ detail }) => detail)).toEqual([
+      `in term 3 it voted for etcd-2, then for ${idOf(3).toString(16)}`,
+    ]);
   });
 });
 
 describe('leaders', () => {
-  const elected = (say: Voice, of: number): void => say.raft({ type: 'became-leader', term: term(of) });
+  const elected = (say: Voice, of: number): void =>
+    say.raft({ type: 'became-leader', term: term(of) });
 
   it('are one a term (election safety, §5.2)', () => {
-    const stage = new Stage().step(1, {}, (say) => elected(say, 2)).step(2, { term: 3 }, (say) => elected(say, 3));
+    const stage = new Stage()
+      .step(1, {}, (say) => elected(say, 2))
+      .step(2, { term: 3 }, (say) => elected(say, 3));
     expect(stage.found).toEqual([]);
     expect(stage.step(3, {}, (say) => elected(say, 2)).found).toEqual(['election-safety']);
   });
 
   it('only append to their logs (leader append-only, §5.3)', () => {
-    const appended = { type: 'entries-appended', first: 5, last: 6, term: term(2), proposed: true } as const;
+    const appended = {
+      type: 'entries-appended',
+      first: 5,
+      last: 6,
+      term: term(2),
+      proposed: true,
+    } as const;
     const stage = new Stage().step(1, {}, (say) => {
       elected(say, 2);
       say.raft(appended);
@@ -219,7 +284,10 @@ describe('leaders', () => {
       say.raft({ type: 'unstable-truncated', index: 5 });
     });
     expect(stage.found).toEqual([]);
-    for (const event of [{ type: 'unstable-truncated', index: 5 } as const, { ...appended, proposed: false }]) {
+    for (const event of [
+      { type: 'unstable-truncated', index: 5 } as const,
+      { ...appended, proposed: false },
+    ]) {
       const broken = new Stage().step(1, {}, (say) => {
         elected(say, 2);
         say.raft(event);
@@ -234,12 +302,18 @@ describe('leaders', () => {
       .step(3, { lastIndex: 9 }, (say) => say.started(9))
       .step(1, {}, (say) => say.applied(9, 2, 'put'));
     expect(stage.step(3, { term: 3, lastIndex: 10 }, (say) => elected(say, 3)).found).toEqual([]);
-    expect(stage.step(2, { term: 4, lastIndex: 9 }, (say) => elected(say, 4)).found).toEqual(['leader-completeness']);
+    expect(stage.step(2, { term: 4, lastIndex: 9 }, (say) => elected(say, 4)).found).toEqual([
+      'leader-completeness',
+    ]);
   });
 });
 
 it('members apply the same entry at each index (state-machine safety, §5.4.3)', () => {
-  const stage = new Stage().step(1, {}, (say) => say.applied(7, 2, 'put')).step(2, {}, (say) => say.applied(7, 2, 'put'));
+  const stage = new Stage()
+    .step(1, {}, (say) => say.applied(7, 2, 'put'))
+    .step(2, {}, (say) => say.applied(7, 2, 'put'));
   expect(stage.found).toEqual([]);
-  expect(stage.step(3, {}, (say) => say.applied(7, 2, 'delete')).found).toEqual(['state-machine-safety']);
+  expect(stage.step(3, {}, (say) => say.applied(7, 2, 'delete')).found).toEqual([
+    'state-machine-safety',
+  ]);
 });

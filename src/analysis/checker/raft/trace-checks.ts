@@ -11,10 +11,20 @@ import { NO_NODE, simTime, type NodeId } from '#base/brand.ts';
 import { fromLatin1, type Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { Durable, type SavedDurable } from '#analysis/checker/raft/durable.ts';
-import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
 import { rememberIn } from '#analysis/checker/report/remember.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
-import { APPEND_ANSWER, BY_QUORUM, KINDS, RAFT, VOTE_ANSWER } from '#analysis/checker/raft/trace-kinds.ts';
+import {
+  APPEND_ANSWER,
+  BY_QUORUM,
+  KINDS,
+  RAFT,
+  VOTE_ANSWER,
+} from '#analysis/checker/raft/trace-kinds.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
 /** Indexes and terms that are remembered of a cluster; the oldest are forgotten. */
@@ -54,7 +64,12 @@ interface Cluster {
 export interface SavedTraceChecks {
   readonly at: number;
   readonly members: readonly (readonly [number, Omit<Member, 'durable'>, SavedDurable])[];
-  readonly clusters: readonly (readonly [id: string, leaders: SavedMap, applied: SavedMap, newest: Cluster['newest']])[];
+  readonly clusters: readonly (readonly [
+    id: string,
+    leaders: SavedMap,
+    applied: SavedMap,
+    newest: Cluster['newest'],
+  ])[];
 }
 
 /** Mutable; one for each run. */
@@ -81,14 +96,26 @@ export class TraceChecks {
         { status: status && statusOf(status), ...member },
         durable.save(),
       ]),
-      clusters: [...this.#clusters].map(([id, { leaders, applied, newest }]) => [id, leaders.save(blocks), applied.save(blocks), newest]),
+      clusters: [...this.#clusters].map(([id, { leaders, applied, newest }]) => [
+        id,
+        leaders.save(blocks),
+        applied.save(blocks),
+        newest,
+      ]),
     };
   }
 
   load(saved: SavedTraceChecks, blocks: readonly SavedBlock[]): void {
     this.#at = saved.at;
     for (const [actor, { folder, restores, status, recovered, leads }, durable] of saved.members)
-      this.#members.set(actor, { folder, restores, durable: Durable.load(durable), status, recovered, leads });
+      this.#members.set(actor, {
+        folder,
+        restores,
+        durable: Durable.load(durable),
+        status,
+        recovered,
+        leads,
+      });
     for (const [id, leaders, applied, newest] of saved.clusters) {
       const cluster = this.#cluster({ cluster: id });
       cluster.leaders.load(leaders, blocks);
@@ -132,7 +159,12 @@ export class TraceChecks {
     this.#board.checked('monotone-vote', this.#at);
     this.#board.checked('monotone-commit', this.#at);
     if (before?.id === status.id) this.#checkMonotone(who, before, status);
-    if (durable.term === status.term && durable.vote !== undefined && durable.vote !== NO_NODE && durable.vote !== status.vote)
+    if (
+      durable.term === status.term &&
+      durable.vote !== undefined &&
+      durable.vote !== NO_NODE &&
+      durable.vote !== status.vote
+    )
       this.#report(
         'monotone-vote',
         [who.name],
@@ -151,16 +183,33 @@ export class TraceChecks {
     return actor === undefined ? id.toString(16) : this.#who(actor).name;
   }
 
-  #report(property: Property, members: readonly string[], index: number, detail: string, events: readonly string[] = []): void {
+  #report(
+    property: Property,
+    members: readonly string[],
+    index: number,
+    detail: string,
+    events: readonly string[] = [],
+  ): void {
     this.#board.violated({ property, at: simTime(this.#at), members, index, detail, events });
   }
 
   #checkMonotone({ name }: TracedMember, before: Status, now: Status): void {
-    if (now.term < before.term) this.#report('monotone-term', [name], 0, `term fell from ${before.term} to ${now.term}`);
+    if (now.term < before.term)
+      this.#report('monotone-term', [name], 0, `term fell from ${before.term} to ${now.term}`);
     if (now.commit < before.commit)
-      this.#report('monotone-commit', [name], now.commit, `commit index fell from ${before.commit} to ${now.commit}`);
+      this.#report(
+        'monotone-commit',
+        [name],
+        now.commit,
+        `commit index fell from ${before.commit} to ${now.commit}`,
+      );
     if (now.applied < before.applied)
-      this.#report('monotone-commit', [name], now.applied, `applied index fell from ${before.applied} to ${now.applied}`);
+      this.#report(
+        'monotone-commit',
+        [name],
+        now.applied,
+        `applied index fell from ${before.applied} to ${now.applied}`,
+      );
     if (now.term === before.term && before.vote !== NO_NODE && now.vote !== before.vote)
       this.#report(
         'monotone-vote',
@@ -215,15 +264,36 @@ export class TraceChecks {
     }
   }
 
-  #onRecovered(member: Member, who: TracedMember, last: number, term: number, commit: number): void {
+  #onRecovered(
+    member: Member,
+    who: TracedMember,
+    last: number,
+    term: number,
+    commit: number,
+  ): void {
     const { durable } = member;
     if (durable.isKnown) {
       if (term < durable.term)
-        this.#report('monotone-term', [who.name], 0, `came back with term ${term}, after term ${durable.term} was on disk`);
+        this.#report(
+          'monotone-term',
+          [who.name],
+          0,
+          `came back with term ${term}, after term ${durable.term} was on disk`,
+        );
       if (commit < durable.commit)
-        this.#report('monotone-commit', [who.name], commit, `came back with commit index ${commit}, after ${durable.commit} was on disk`);
+        this.#report(
+          'monotone-commit',
+          [who.name],
+          commit,
+          `came back with commit index ${commit}, after ${durable.commit} was on disk`,
+        );
       if (last < durable.to)
-        this.#report('durable-before-sent', [who.name], last, `came back with entries up to ${last}, after ${durable.to} were on disk`);
+        this.#report(
+          'durable-before-sent',
+          [who.name],
+          last,
+          `came back with entries up to ${last}, after ${durable.to} were on disk`,
+        );
     }
     const vote = durable.term === term ? durable.vote : undefined;
     member.durable = new Durable();
@@ -336,12 +406,30 @@ export class TraceChecks {
     r.varint(); // commit
     if (r.bool() || !durable.isKnown) return;
     this.#board.checked('durable-before-sent', this.#at);
-    const what = name === VOTE_ANSWER ? `a vote of term ${term}` : `an acknowledgement of entry ${index} in term ${term}`;
+    const what =
+      name === VOTE_ANSWER
+        ? `a vote of term ${term}`
+        : `an acknowledgement of entry ${index} in term ${term}`;
     if (durable.term < term)
-      this.#report('durable-before-sent', [who.name], index, `sent ${what} when only term ${durable.term} was on its disk`);
+      this.#report(
+        'durable-before-sent',
+        [who.name],
+        index,
+        `sent ${what} when only term ${durable.term} was on its disk`,
+      );
     else if (name === APPEND_ANSWER && durable.to < index)
-      this.#report('durable-before-sent', [who.name], index, `sent ${what} when its disk had entries up to ${durable.to}`);
-    else if (name === VOTE_ANSWER && durable.term === term && durable.vote !== undefined && durable.vote !== to)
+      this.#report(
+        'durable-before-sent',
+        [who.name],
+        index,
+        `sent ${what} when its disk had entries up to ${durable.to}`,
+      );
+    else if (
+      name === VOTE_ANSWER &&
+      durable.term === term &&
+      durable.vote !== undefined &&
+      durable.vote !== to
+    )
       this.#report(
         'durable-before-sent',
         [who.name],
@@ -381,7 +469,14 @@ export class TraceChecks {
   }
 }
 
-const statusOf = ({ id, term, vote, commit, applied, lastIndex }: Status): Status => ({ id, term, vote, commit, applied, lastIndex });
+const statusOf = ({ id, term, vote, commit, applied, lastIndex }: Status): Status => ({
+  id,
+  term,
+  vote,
+  commit,
+  applied,
+  lastIndex,
+});
 
 const newMember = ({ folder, restores }: TracedMember): Member => ({
   folder,

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
 import { BoundedMap, type SavedBlock } from '#analysis/checker/report/bounded-map.ts';
 
-function fill(map: BoundedMap<number, string>, from: number, to: number): BoundedMap<number, string> {
+function fill(
+  map: BoundedMap<number, string>,
+  from: number,
+  to: number,
+): BoundedMap<number, string> {
   for (let key = from; key < to; key++) map.set(key, `value ${key}`);
   return map;
 }

@@ -84,7 +84,12 @@ export class BoundedMap<K extends string | number | bigint, V> {
   save(blocks: SavedBlock[]): SavedMap {
     const start = blocks.length;
     for (const block of this.#blocks)
-      blocks.push((block.saved ??= { keys: encodePlain(block.keys), values: encodePlain(asPlain(valuesOf(block))) }));
+      blocks.push(
+        (block.saved ??= {
+          keys: encodePlain(block.keys),
+          values: encodePlain(asPlain(valuesOf(block))),
+        }),
+      );
     return [start, blocks.length];
   }
 

@@ -16,14 +16,18 @@ export interface PropertyStatus {
 
 /** Mutable; one for each run. */
 export class PropertyTracker {
-  readonly #standings = new Map<Property, { since: number; checks: number; violation: Violation | undefined }>();
+  readonly #standings = new Map<
+    Property,
+    { since: number; checks: number; violation: Violation | undefined }
+  >();
   readonly #fresh: Violation[] = [];
   #isClean = true;
 
   /** A property was looked at and nothing is wrong with it so far. */
   checked(property: Property, at: number): void {
     const known = this.#standings.get(property);
-    if (known === undefined) this.#standings.set(property, { since: at, checks: 1, violation: undefined });
+    if (known === undefined)
+      this.#standings.set(property, { since: at, checks: 1, violation: undefined });
     else known.checks++;
   }
 
@@ -42,7 +46,9 @@ export class PropertyTracker {
 
   /** The first violation of each property, in the order in which they were found. */
   get violations(): readonly Violation[] {
-    return [...this.#standings.values()].flatMap(({ violation }) => violation ?? []).sort((a, b) => a.at - b.at);
+    return [...this.#standings.values()]
+      .flatMap(({ violation }) => violation ?? [])
+      .sort((a, b) => a.at - b.at);
   }
 
   get isClean(): boolean {
@@ -56,7 +62,10 @@ export class PropertyTracker {
 
   /** Returns a copy for a checkpoint, which may be encoded after more checks have been counted. */
   save(): Serializable {
-    return [...this.#standings].map(([property, standing]) => [property, { ...standing }]) as unknown as Serializable; // made of plain values only
+    return [...this.#standings].map(([property, standing]) => [
+      property,
+      { ...standing },
+    ]) as unknown as Serializable; // made of plain values only
   }
 
   /** What {@link save} gave; anything else is left alone. */

@@ -58,16 +58,24 @@ class Comparison {
 }
 
 /** What was sent, and by what it was heard, under a name that both ends know. */
-function messageOf({ told, member, about }: LogObservation): { readonly key: string; readonly isSent: boolean } | undefined {
+function messageOf({
+  told,
+  member,
+  about,
+}: LogObservation): { readonly key: string; readonly isSent: boolean } | undefined {
   switch (told.type) {
     case 'vote-asked':
       return { key: `ask ${member} ${about} ${told.term}`, isSent: true };
     case 'vote-given':
       return told.isPre ? undefined : { key: `ask ${about} ${member} ${told.term}`, isSent: false };
     case 'vote-heard':
-      return told.isPre ? undefined : { key: `give ${about} ${member} ${told.term}`, isSent: false };
+      return told.isPre
+        ? undefined
+        : { key: `give ${about} ${member} ${told.term}`, isSent: false };
     case 'role':
-      return told.role === 'leader' ? { key: `lead ${member} ${told.term}`, isSent: true } : undefined;
+      return told.role === 'leader'
+        ? { key: `lead ${member} ${told.term}`, isSent: true }
+        : undefined;
     case 'leader':
       return about === member ? undefined : { key: `lead ${about} ${told.term}`, isSent: false };
     default:
@@ -76,17 +84,21 @@ function messageOf({ told, member, about }: LogObservation): { readonly key: str
 }
 
 /** After a restore from a snapshot terms come again: of a message that was sent twice nobody knows which was heard. */
-function sentOnce(signs: readonly LogObservation[]): ReadonlyMap<string, LogObservation | undefined> {
+function sentOnce(
+  signs: readonly LogObservation[],
+): ReadonlyMap<string, LogObservation | undefined> {
   const sent = new Map<string, LogObservation | undefined>();
   const note = (key: string, sign: LogObservation): void => {
     if (!sent.has(key)) sent.set(key, sign);
-    else if (Math.abs(sign.at - (sent.get(key)?.at ?? sign.at)) > TOGETHER) sent.set(key, undefined);
+    else if (Math.abs(sign.at - (sent.get(key)?.at ?? sign.at)) > TOGETHER)
+      sent.set(key, undefined);
   };
   for (const sign of signs) {
     const message = messageOf(sign);
     if (message?.isSent === true) note(message.key, sign);
     // A vote is a message of its own.
-    if (sign.told.type === 'vote-given' && !sign.told.isPre) note(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
+    if (sign.told.type === 'vote-given' && !sign.told.isPre)
+      note(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
   }
   return sent;
 }
@@ -100,7 +112,8 @@ function compare(signs: readonly LogObservation[]): Comparison {
     if (first !== undefined && first.member !== sign.member) comparison.order(first, sign);
   }
   const joined = new Map<string, LogObservation>();
-  for (const sign of signs) if (sign.told.type === 'stream-up') joined.set(`${sign.member}\n${sign.about}`, sign);
+  for (const sign of signs)
+    if (sign.told.type === 'stream-up') joined.set(`${sign.member}\n${sign.about}`, sign);
   for (const sign of joined.values()) {
     const other = joined.get(`${sign.about}\n${sign.member}`);
     if (other !== undefined) comparison.together(sign, other);
@@ -108,7 +121,8 @@ function compare(signs: readonly LogObservation[]): Comparison {
   return comparison;
 }
 
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
+const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
 
 /** How the clocks of members with logs are to be moved. */
 export function compareClocks(signs: readonly LogObservation[]): readonly ClockShift[] {
@@ -116,37 +130,61 @@ export function compareClocks(signs: readonly LogObservation[]): readonly ClockS
   const comparison = compare(signs);
   const [first, ...rest] = members;
   if (first === undefined) return [];
-  const known = new Map<string, ClockShift>([[first, { member: first, shift: 0, doubt: members.length === 1 ? undefined : 0 }]]);
+  const known = new Map<string, ClockShift>([
+    [first, { member: first, shift: 0, doubt: members.length === 1 ? undefined : 0 }],
+  ]);
   const waiting = new Set(rest);
   while (waiting.size > 0) {
     const next = [...waiting]
-      .flatMap((member) => [...known.values()].map((from) => ({ member, from, bounds: comparison.get(from.member, member) })))
+      .flatMap((member) =>
+        [...known.values()].map((from) => ({
+          member,
+          from,
+          bounds: comparison.get(from.member, member),
+        })),
+      )
       .toSorted((a, b) => width(a.bounds) - width(b.bounds))[0];
     if (next === undefined) break;
     const { member, from, bounds } = next;
     waiting.delete(member);
-    known.set(member, bounds === undefined ? { member, shift: 0, doubt: undefined } : moved(member, from, bounds));
+    known.set(
+      member,
+      bounds === undefined ? { member, shift: 0, doubt: undefined } : moved(member, from, bounds),
+    );
   }
   const middle = median([...known.values()].map(({ shift }) => shift));
-  return [...known.values()].map((one) => ({ ...one, shift: one.doubt === undefined ? one.shift : one.shift - middle }));
+  return [...known.values()].map((one) => ({
+    ...one,
+    shift: one.doubt === undefined ? one.shift : one.shift - middle,
+  }));
 }
 
-const width = (bounds: Bounds | undefined): number => (bounds === undefined ? Number.MAX_VALUE : bounds.most - bounds.least);
+const width = (bounds: Bounds | undefined): number =>
+  bounds === undefined ? Number.MAX_VALUE : bounds.most - bounds.least;
 
 function moved(member: string, from: ClockShift, { least, most }: Bounds): ClockShift {
   // A clock that was set in between contradicts itself.
   const shift = least > most ? (least + most) / 2 : Math.min(Math.max(-from.shift, least), most);
   const doubt = Math.abs(most - least);
-  return { member, shift: from.shift + shift, doubt: Number.isFinite(doubt) ? (from.doubt ?? 0) + doubt : undefined };
+  return {
+    member,
+    shift: from.shift + shift,
+    doubt: Number.isFinite(doubt) ? (from.doubt ?? 0) + doubt : undefined,
+  };
 }
 
 /** All signs by one clock, in order. */
-export function byOneClock(signs: readonly LogObservation[], shifts: readonly ClockShift[]): readonly LogObservation[] {
+export function byOneClock(
+  signs: readonly LogObservation[],
+  shifts: readonly ClockShift[],
+): readonly LogObservation[] {
   const of = new Map(shifts.map(({ member, shift }) => [member, shift]));
   return signs
     .map((sign) => {
       const shift = of.get(sign.member) ?? 0;
-      return shift === 0 ? sign : { ...sign, at: sign.at + shift, from: sign.from + shift, to: sign.to + shift };
+      return shift === 0
+        ? sign
+        : { ...sign, at: sign.at + shift, from: sign.from + shift, to: sign.to + shift };
     })
     .toSorted((a, b) => a.at - b.at);
 }

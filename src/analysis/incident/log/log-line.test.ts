@@ -12,8 +12,18 @@ describe('a line of a log', () => {
   it.each([
     ['as 3.5 and 3.6 write it', JSON_LINE, '', '07:08:09.101'],
     ['from docker compose', `node-1  | ${JSON_LINE}`, 'node-1', '07:08:09.101'],
-    ['from kubectl with prefix and timestamps', `[pod/node-1/etcd] 2024-05-06T07:08:10.5Z ${JSON_LINE}`, 'node-1', '07:08:09.101'],
-    ['from a container runtime', `2024-05-06T07:08:10.5Z stderr F ${JSON_LINE}`, '', '07:08:09.101'],
+    [
+      'from kubectl with prefix and timestamps',
+      `[pod/node-1/etcd] 2024-05-06T07:08:10.5Z ${JSON_LINE}`,
+      'node-1',
+      '07:08:09.101',
+    ],
+    [
+      'from a container runtime',
+      `2024-05-06T07:08:10.5Z stderr F ${JSON_LINE}`,
+      '',
+      '07:08:09.101',
+    ],
     [
       'from a file of docker',
       JSON.stringify({ log: `${JSON_LINE}\n`, stream: 'stderr', time: '2024-05-06T07:08:10Z' }),
@@ -22,7 +32,10 @@ describe('a line of a log', () => {
     ],
     [
       'from Fluent Bit',
-      JSON.stringify({ log: JSON_LINE, kubernetes: { pod_name: 'node-1' } }, null, 1).replaceAll('\n', ''),
+      JSON.stringify({ log: JSON_LINE, kubernetes: { pod_name: 'node-1' } }, null, 1).replaceAll(
+        '\n',
+        '',
+      ),
       'node-1',
       '07:08:09.101',
     ],
@@ -43,14 +56,24 @@ describe('a line of a log', () => {
       'node-1',
       '07:08:09.101',
     ],
-    ['from a table', `${TIME},node-1,"${JSON_LINE.replaceAll('"', '""')}"`, 'node-1', '07:08:09.101'],
+    [
+      'from a table',
+      `${TIME},node-1,"${JSON_LINE.replaceAll('"', '""')}"`,
+      'node-1',
+      '07:08:09.101',
+    ],
     ['with blanks', JSON_LINE.replaceAll('":', '": ').replaceAll(',"', ', "'), '', '07:08:09.101'],
     ['from grep -n', `node-1.log:16:${JSON_LINE}`, 'node-1.log', '07:08:09.101'],
     ['from grep -C', `node-1.log-16-${JSON_LINE}`, 'node-1.log', '07:08:09.101'],
     ['from grep', `node-1.log:${JSON_LINE}`, 'node-1.log', '07:08:09.101'],
     ['from a journal', `May  6 07:08:09 node-1 etcd[12]: ${JSON_LINE}`, 'node-1', '07:08:09.101'],
     ['without its first letters', JSON_LINE.slice(24), '', '07:08:09.101'],
-    ['in the console form of 3.6', `${TIME}\tinfo\traft\traft@v3.6.0/raft.go:988\t${LEADS}`, '', '07:08:09.101'],
+    [
+      'in the console form of 3.6',
+      `${TIME}\tinfo\traft\traft@v3.6.0/raft.go:988\t${LEADS}`,
+      '',
+      '07:08:09.101',
+    ],
     [
       'in that form with fields, pasted with spaces',
       `${TIME}  info  raft  raft@v3.6.0/raft.go:988  ${LEADS}  {"a": "b"}`,
@@ -64,11 +87,16 @@ describe('a line of a log', () => {
     if (line === undefined) throw new Error('no line of a log');
     expect(line.source).toBe(source);
     expect(timeText(readStamp(line.time)?.at ?? 0).slice(11, 23)).toBe(time);
-    expect(readSign(line)).toEqual({ told: { type: 'role', role: 'leader', term: 7 }, id: '8e9e05c52164694d' });
+    expect(readSign(line)).toEqual({
+      told: { type: 'role', role: 'leader', term: 7 },
+      id: '8e9e05c52164694d',
+    });
   });
 
   it('that is cut off within a number tells no other number', () => {
-    const line = readLine(`{"level":"info","ts":"${TIME}","msg":"8e9e05c52164694d became leader at term 1`);
+    const line = readLine(
+      `{"level":"info","ts":"${TIME}","msg":"8e9e05c52164694d became leader at term 1`,
+    );
     expect(line !== undefined && readSign(line)).toBe(undefined);
   });
 
@@ -83,13 +111,22 @@ describe('a line of a log', () => {
   });
 
   it.each([
-    ['2024-05-06 07:08:09.123456 W | wal: sync duration of 2.5s, expected less than 1s', { type: 'slow-sync', took: 2500 }],
-    ['2024-05-06 07:08:09.123456 N | pkg/osutil: received terminated signal, shutting down...', { type: 'ending', how: 'signal' }],
+    [
+      '2024-05-06 07:08:09.123456 W | wal: sync duration of 2.5s, expected less than 1s',
+      { type: 'slow-sync', took: 2500 },
+    ],
+    [
+      '2024-05-06 07:08:09.123456 N | pkg/osutil: received terminated signal, shutting down...',
+      { type: 'ending', how: 'signal' },
+    ],
     [
       '2024-05-06 07:08:09.123456 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 1m1.5s, to ab12)',
       { type: 'heartbeat-late', peer: 'ab12', over: 61_500 },
     ],
-    ['May  6 07:08:09 node-1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL', { type: 'killed' }],
+    [
+      'May  6 07:08:09 node-1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL',
+      { type: 'killed' },
+    ],
     ['panic: runtime error: index out of range', { type: 'ending', how: 'panic' }],
     [
       `{"level":"info","ts":"${TIME}","msg":"ab12 switched to configuration voters=(43794) learners=(17 16)"}`,

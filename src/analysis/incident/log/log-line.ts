@@ -35,7 +35,8 @@ const NO_SOURCE = /^(?:\d[\dT:.,+Z/-]*|[A-Z][a-z]{2}|\||stdout|stderr|F|P|--)$/;
  * The same of several words, in a journal: a month in any language, a weekday and a zone (`-o short-full`), seconds
  * since the boot.
  */
-const WHEN = /^ *(?:(?:\d+月|\p{L}+\.?) +\d\d? \d\d:\S+|[A-Z][a-z]{2} \d{4}-\S+ \d\d:\S+ \S+|\[ *\d+\.\d+\])/u;
+const WHEN =
+  /^ *(?:(?:\d+月|\p{L}+\.?) +\d\d? \d\d:\S+|[A-Z][a-z]{2} \d{4}-\S+ \d\d:\S+ \S+|\[ *\d+\.\d+\])/u;
 /** A machine without a name, as talosctl and pdsh write it. */
 const ADDRESS = /^\d{1,3}(?:\.\d{1,3}){3}:?$/;
 
@@ -54,7 +55,13 @@ function sourceOf(prefix: string): string {
   return '';
 }
 
-const etcd = (prefix: string, time: string, message: string, fields: string, isCut = false): LogLine => ({
+const etcd = (
+  prefix: string,
+  time: string,
+  message: string,
+  fields: string,
+  isCut = false,
+): LogLine => ({
   source: sourceOf(prefix),
   time,
   message,
@@ -86,18 +93,26 @@ function readJson(text: string, at: number): LogLine {
   // it.
   const time = before.includes('"ts":') ? -1 : text.indexOf('"ts":', at);
   if (time >= 0)
-    return etcd(text.slice(0, begin), `{"level":"${field(text, 'level') ?? ''}",${text.slice(time)}`, message, text.slice(begin));
+    return etcd(
+      text.slice(0, begin),
+      `{"level":"${field(text, 'level') ?? ''}",${text.slice(time)}`,
+      message,
+      text.slice(begin),
+    );
   return etcd(text.slice(0, begin), before, message, end < 0 ? '' : text.slice(end + 1), end < 0);
 }
 
 /** The journal of a member of 3.4 has its bare messages; systemd and the kernel speak of it there too. */
 function readJournal(text: string): LogLine | undefined {
   const found = JOURNAL.exec(text);
-  if (found === null || !/^ *(?:(?:[A-Z][a-z]{2}|\d+月) +\d|\d{4}-\d\d-\d\d[T ])/.test(text)) return undefined;
+  if (found === null || !/^ *(?:(?:[A-Z][a-z]{2}|\d+月) +\d|\d{4}-\d\d-\d\d[T ])/.test(text))
+    return undefined;
   const [program = '', rest] = [found[1], text.slice(found.index + found[0].length)];
   const prefix = text.slice(0, found.index + 1);
   if (program.startsWith('etcd')) return etcd(prefix, prefix, rest, rest);
-  const isAbout = (program === 'systemd' && /^etcd[\w.@-]*: /.test(rest)) || (program === 'kernel' && rest.includes('(etcd)'));
+  const isAbout =
+    (program === 'systemd' && /^etcd[\w.@-]*: /.test(rest)) ||
+    (program === 'kernel' && rest.includes('(etcd)'));
   return isAbout ? { ...etcd(prefix, prefix, rest, rest), speaker: 'system' } : undefined;
 }
 
@@ -117,7 +132,12 @@ export function readLine(text: string): LogLine | undefined {
     const rest = text.slice(console.index + console[0].length);
     const fields = /(?:\t|#011|(?<! ) +)\{"/.exec(rest);
     const end = fields?.index ?? rest.length;
-    return etcd(text.slice(0, console.index), console[0], rest.slice(0, end).trimEnd(), rest.slice(end));
+    return etcd(
+      text.slice(0, console.index),
+      console[0],
+      rest.slice(0, end).trimEnd(),
+      rest.slice(end),
+    );
   }
   const crash = CRASH.exec(text);
   if (crash !== null) return etcd(text.slice(0, crash.index), '', crash[1] ?? '', '');

@@ -42,7 +42,9 @@ class Names {
         if (id !== undefined && name !== undefined) this.byId.set(id, name);
         if (told.type === 'member-url') this.urls.set(told.peer, told.url);
         if (told.type === 'boot' || told.type === 'cluster' || told.type === 'start')
-          for (const [, one = '', url = ''] of told.cluster.matchAll(/(?<![\w.-])([\w.-]+)=(https?:\/\/[^\s",\]]+)/g))
+          for (const [, one = '', url = ''] of told.cluster.matchAll(
+            /(?<![\w.-])([\w.-]+)=(https?:\/\/[^\s",\]]+)/g,
+          ))
             this.byUrl.set(url, one);
       }
     for (const part of parts) this.learnAlone(part);
@@ -71,12 +73,20 @@ class Names {
     const ids = new Set(signs.flatMap(({ id }) => id ?? []));
     const names = new Set(signs.flatMap(({ name }) => name ?? []));
     const [id, name] = [[...ids][0], [...names][0]];
-    if (ids.size === 1 && names.size === 1 && id !== undefined && name !== undefined && !this.byId.has(id)) this.byId.set(id, name);
+    if (
+      ids.size === 1 &&
+      names.size === 1 &&
+      id !== undefined &&
+      name !== undefined &&
+      !this.byId.has(id)
+    )
+      this.byId.set(id, name);
   }
 
   /** What stands in front of a member's lines, or the name of its file, where no line names it. */
   call(id: string, name: string): void {
-    if (this.find(id) === undefined && ![...this.byId.values()].includes(name)) this.byId.set(id, name);
+    if (this.find(id) === undefined && ![...this.byId.values()].includes(name))
+      this.byId.set(id, name);
   }
 
   find(id: string): string | undefined {
@@ -86,7 +96,8 @@ class Names {
   readonly of = (id: string): string => this.find(id) ?? id;
 }
 
-const baseName = (file: string): string => (file.split(/[/\\]/).at(-1) ?? file).replace(/\.(?:gz|log|txt|json)\b/g, '');
+const baseName = (file: string): string =>
+  (file.split(/[/\\]/).at(-1) ?? file).replace(/\.(?:gz|log|txt|json)\b/g, '');
 
 function learnNames(parts: readonly LogPart[], files: readonly { readonly name: string }[]): Names {
   const names = new Names();
@@ -107,13 +118,18 @@ const peerOf = (told: LogEvent): string => ('peer' in told ? told.peer : '');
 const ROUND = 300;
 
 /** Who complains of late heartbeats: the one member that a round was not sent to. */
-function sendersOf(part: LogPart, names: Names, owners: ReadonlySet<string>): ReadonlyMap<RawSign, string> {
+function sendersOf(
+  part: LogPart,
+  names: Names,
+  owners: ReadonlySet<string>,
+): ReadonlyMap<RawSign, string> {
   const senders = new Map<RawSign, string>();
   let round: RawSign[] = [];
   const end = (): void => {
     const asked = new Set(round.map(({ told }) => names.of(peerOf(told))));
     const [sender, other] = [...owners].filter((owner) => !asked.has(owner));
-    if (sender !== undefined && other === undefined) for (const sign of round) senders.set(sign, sender);
+    if (sender !== undefined && other === undefined)
+      for (const sign of round) senders.set(sign, sender);
     round = [];
   };
   for (const sign of part.signs) {
@@ -126,8 +142,13 @@ function sendersOf(part: LogPart, names: Names, owners: ReadonlySet<string>): Re
 }
 
 /** Who wrote the lines of a part, one after another. */
-function* attribute(part: LogPart, names: Names, fallback: string): Generator<readonly [RawSign, string, boolean]> {
-  const ownerOf = ({ id, name }: RawSign): string | undefined => name ?? (id === undefined ? undefined : names.of(id));
+function* attribute(
+  part: LogPart,
+  names: Names,
+  fallback: string,
+): Generator<readonly [RawSign, string, boolean]> {
+  const ownerOf = ({ id, name }: RawSign): string | undefined =>
+    name ?? (id === undefined ? undefined : names.of(id));
   const owners = new Set(part.signs.flatMap((sign) => ownerOf(sign) ?? []));
   const [only] = owners;
   if (owners.size <= 1) {
@@ -153,7 +174,12 @@ function* attribute(part: LogPart, names: Names, fallback: string): Generator<re
       yield [sign, owner, false];
       continue;
     }
-    if (told.type === 'line' || told.type === 'boot' || (told.type === 'ending' && told.how === 'signal' && isNamed)) continue;
+    if (
+      told.type === 'line' ||
+      told.type === 'boot' ||
+      (told.type === 'ending' && told.how === 'signal' && isNamed)
+    )
+      continue;
     const about = names.of(peerOf(told));
     // Of a leader's slow disk its followers hear, of another one nobody does. It stays slow when it leads no more.
     if (told.type === 'heartbeat-late' || told.type === 'slow-sync') {
@@ -172,7 +198,10 @@ function* attribute(part: LogPart, names: Names, fallback: string): Generator<re
 const byName = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);
 
 /** Gives every sign its member. The times are those of each member's clock. */
-export function findSpeakers({ parts, files }: Extract<ReadLogs, { readonly type: 'ok' }>): Speakers {
+export function findSpeakers({
+  parts,
+  files,
+}: Extract<ReadLogs, { readonly type: 'ok' }>): Speakers {
   const names = learnNames(parts, files);
   const signs: LogObservation[] = [];
   const seen = new Set<string>();
@@ -185,11 +214,23 @@ export function findSpeakers({ parts, files }: Extract<ReadLogs, { readonly type
       seen.add(key);
       const peer = peerOf(told);
       const about = peer === '' ? '' : names.of(peer);
-      signs.push({ told, member, about, at: to - from > 1 ? (from + to) / 2 : from, from, to, ref: { file: part.file, line }, isGuess });
+      signs.push({
+        told,
+        member,
+        about,
+        at: to - from > 1 ? (from + to) / 2 : from,
+        from,
+        to,
+        ref: { file: part.file, line },
+        isGuess,
+      });
     }
   }
-  const members = new Set(signs.flatMap(({ member, about }) => (about === '' ? [member] : [member, about])));
+  const members = new Set(
+    signs.flatMap(({ member, about }) => (about === '' ? [member] : [member, about])),
+  );
   for (const { told } of signs)
-    if (told.type === 'configuration') for (const id of [...told.voters, ...told.learners]) members.add(names.of(id));
+    if (told.type === 'configuration')
+      for (const id of [...told.voters, ...told.learners]) members.add(names.of(id));
   return { members: [...members].sort(byName), signs, nameOf: names.of };
 }

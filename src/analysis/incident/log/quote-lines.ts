@@ -18,11 +18,16 @@ export type Quotes = Readonly<Record<string, string>>;
 export const lineKey = ({ file, line }: LineRef): string => `${file}:${line}`;
 
 /** Fetches the lines that an incident names. */
-export function* quoteLines(given: readonly GivenLog[], { events, elections, successions }: Incident): Generator<ReadingProgress, Quotes> {
+export function* quoteLines(
+  given: readonly GivenLog[],
+  { events, elections, successions }: Incident,
+): Generator<ReadingProgress, Quotes> {
   const quotes: Record<string, string> = {};
   const refs = [...events, ...elections, ...successions].flatMap(({ lines }) => lines);
   for (const [file, { bytes }] of given.entries()) {
-    const wanted = [...new Set(refs.filter((ref) => ref.file === file).map(({ line }) => line))].toSorted((a, b) => a - b);
+    const wanted = [
+      ...new Set(refs.filter((ref) => ref.file === file).map(({ line }) => line)),
+    ].toSorted((a, b) => a - b);
     let [next, line, characters] = [0, 0, 0];
     for (const text of readPieces(bytes, LOG_BYTES_MAX)) {
       for (let at = 0; at < text.length && next < wanted.length;) {

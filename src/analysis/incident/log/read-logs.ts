@@ -40,10 +40,16 @@ export interface FileCount {
 }
 
 /** A file that is no log of etcd; `kind` says what it looks like. */
-export type LogProblem = FileProblem | { readonly type: 'no-log'; readonly kind: OtherKind | undefined };
+export type LogProblem =
+  | FileProblem
+  | { readonly type: 'no-log'; readonly kind: OtherKind | undefined };
 
 export type ReadLogs =
-  | { readonly type: 'ok'; readonly files: readonly FileCount[]; readonly parts: readonly LogPart[] }
+  | {
+      readonly type: 'ok';
+      readonly files: readonly FileCount[];
+      readonly parts: readonly LogPart[];
+    }
   | { readonly type: 'error'; readonly file: string; readonly problem: LogProblem };
 
 /** How much of the text of which file has been read. */
@@ -94,15 +100,28 @@ class Source {
     if (reading === undefined || (this.last === undefined && stamp === undefined)) return;
     const { told, id, name } = reading;
     if (told.type === 'boot')
-      this.note(this.quiet !== undefined && this.stamp.at - this.quiet[1] < BACK ? this.quiet[0] : undefined, number);
-    this.part.signs.push({ told, id, name, line: number, from: this.stamp.at, to: this.stamp.at + this.stamp.open });
+      this.note(
+        this.quiet !== undefined && this.stamp.at - this.quiet[1] < BACK
+          ? this.quiet[0]
+          : undefined,
+        number,
+      );
+    this.part.signs.push({
+      told,
+      id,
+      name,
+      line: number,
+      from: this.stamp.at,
+      to: this.stamp.at + this.stamp.open,
+    });
   }
 
   /** A journal without years has lines of Raft's own that name it. */
   private dated(stamp: Stamp | undefined): Stamp | undefined {
     if (stamp === undefined) return undefined;
     const year = yearOf(stamp.at);
-    if (year === NO_YEAR) return this.year === undefined ? stamp : { ...stamp, at: inYear(stamp.at, this.year) };
+    if (year === NO_YEAR)
+      return this.year === undefined ? stamp : { ...stamp, at: inYear(stamp.at, this.year) };
     if (this.year === undefined && this.last !== undefined) {
       this.last = inYear(this.last, year);
       this.stamp = { ...this.stamp, at: inYear(this.stamp.at, year) };
@@ -112,20 +131,30 @@ class Source {
   }
 
   private note(at: number | undefined, line: number): void {
-    if (at !== undefined) this.part.signs.push({ told: { type: 'line' }, id: undefined, name: undefined, line, from: at, to: at });
+    if (at !== undefined)
+      this.part.signs.push({
+        told: { type: 'line' },
+        id: undefined,
+        name: undefined,
+        line,
+        from: at,
+        to: at,
+      });
   }
 
   private goOn(stamp: Stamp, line: number): void {
     const { last } = this;
     // Whole seconds leave open when in that second it was.
     const spoken = this.stamp.at + this.stamp.open;
-    if (last !== undefined) this.forward += Number(stamp.at >= spoken) - Number(stamp.at + stamp.open <= this.stamp.at);
+    if (last !== undefined)
+      this.forward += Number(stamp.at >= spoken) - Number(stamp.at + stamp.open <= this.stamp.at);
     this.stamp = stamp;
     if (last !== undefined && stamp.at + stamp.open < last - BACK) {
       this.note(last, this.line);
       this.part = this.begin();
       this.quiet = undefined;
-    } else if (last !== undefined && stamp.at > Math.max(last, spoken) + QUIET) this.quiet = [last, stamp.at];
+    } else if (last !== undefined && stamp.at > Math.max(last, spoken) + QUIET)
+      this.quiet = [last, stamp.at];
     this.last = stamp.open < BACK || last === undefined ? stamp.at : Math.max(last, stamp.at);
     this.line = line;
   }
@@ -152,7 +181,11 @@ function narrow(part: LogPart): void {
 }
 
 /** Times without a year get the one of the other lines. @param year where no line has one */
-function giveYears(parts: readonly LogPart[], withoutYear: ReadonlySet<LogPart>, year: number): void {
+function giveYears(
+  parts: readonly LogPart[],
+  withoutYear: ReadonlySet<LogPart>,
+  year: number,
+): void {
   const dated = parts.flatMap((part) => part.signs).find(({ from }) => yearOf(from) > NO_YEAR);
   const found = dated === undefined ? year : yearOf(dated.from);
   for (const part of withoutYear)
@@ -176,7 +209,8 @@ class Sources {
 
   take(line: LogLine, number: number): void {
     let source = this.byName.get(line.source);
-    if (source === undefined) this.byName.set(line.source, (source = new Source(this.file, line.source)));
+    if (source === undefined)
+      this.byName.set(line.source, (source = new Source(this.file, line.source)));
     source.take(line, number);
   }
 
@@ -234,10 +268,15 @@ function* eachLine(
 /** Every program in Go crashes with the same words. */
 function isEtcds(line: LogLine, text: string): boolean {
   const told = readSign(line)?.told;
-  return CALLER.test(text) || (told !== undefined && !(told.type === 'ending' && told.how === 'panic'));
+  return (
+    CALLER.test(text) || (told !== undefined && !(told.type === 'ending' && told.how === 'panic'))
+  );
 }
 
-function* readFile(given: GivenLog, file: number): Generator<ReadingProgress, OneFile | LogProblem> {
+function* readFile(
+  given: GivenLog,
+  file: number,
+): Generator<ReadingProgress, OneFile | LogProblem> {
   const sources = new Sources(file);
   const count = yield* eachLine(given, file, (line, number) => sources.take(line, number));
   if ('type' in count) return count;
@@ -255,7 +294,10 @@ function kindOf(head: string): OtherKind | undefined {
 }
 
 /** Reads all files. @param year of times that have none, where no other line names one */
-export function* readLogs(given: readonly GivenLog[], year: number): Generator<ReadingProgress, ReadLogs> {
+export function* readLogs(
+  given: readonly GivenLog[],
+  year: number,
+): Generator<ReadingProgress, ReadLogs> {
   const files: FileCount[] = [];
   const parts: LogPart[] = [];
   for (const [file, one] of given.entries()) {
@@ -265,7 +307,11 @@ export function* readLogs(given: readonly GivenLog[], year: number): Generator<R
     for (const part of read.parts) parts.push(part);
   }
   const told = parts.filter(({ signs }) => signs.length > 0);
-  giveYears(told, new Set(told.filter(({ signs }) => signs.some(({ from }) => yearOf(from) === NO_YEAR))), year);
+  giveYears(
+    told,
+    new Set(told.filter(({ signs }) => signs.some(({ from }) => yearOf(from) === NO_YEAR))),
+    year,
+  );
   for (const part of told) narrow(part);
   return { type: 'ok', files, parts: told };
 }

@@ -19,15 +19,41 @@ export type LogEvent =
   /** `term`: the one that it leaves. */
   | { readonly type: 'campaign'; readonly term: number }
   | { readonly type: 'vote-asked'; readonly peer: string; readonly term: number }
-  | { readonly type: 'vote-given'; readonly peer: string; readonly term: number; readonly isPre: boolean }
+  | {
+      readonly type: 'vote-given';
+      readonly peer: string;
+      readonly term: number;
+      readonly isPre: boolean;
+    }
   /** `why`: the one who asked has the shorter log, the voter hears a leader, or has given its vote to another. */
-  | { readonly type: 'vote-refused'; readonly peer: string; readonly term: number; readonly why: 'log' | 'lease' | 'taken' }
-  | { readonly type: 'vote-heard'; readonly peer: string; readonly term: number; readonly isGranted: boolean; readonly isPre: boolean }
+  | {
+      readonly type: 'vote-refused';
+      readonly peer: string;
+      readonly term: number;
+      readonly why: 'log' | 'lease' | 'taken';
+    }
+  | {
+      readonly type: 'vote-heard';
+      readonly peer: string;
+      readonly term: number;
+      readonly isGranted: boolean;
+      readonly isPre: boolean;
+    }
   /** `left`: the term that the member was in. */
-  | { readonly type: 'higher-term'; readonly peer: string; readonly term: number; readonly left: number; readonly message: string }
+  | {
+      readonly type: 'higher-term';
+      readonly peer: string;
+      readonly term: number;
+      readonly left: number;
+      readonly message: string;
+    }
   | { readonly type: 'handed-over'; readonly peer: string; readonly term: number }
   | { readonly type: 'no-quorum' }
-  | { readonly type: 'configuration'; readonly voters: readonly string[]; readonly learners: readonly string[] }
+  | {
+      readonly type: 'configuration';
+      readonly voters: readonly string[];
+      readonly learners: readonly string[];
+    }
   /** The first lines of a process. `cluster`: text in which names stand with their addresses. */
   | { readonly type: 'boot'; readonly cluster: string; readonly version?: string }
   | { readonly type: 'cluster'; readonly cluster: string }
@@ -41,17 +67,36 @@ export type LogEvent =
       readonly version: string | undefined;
     }
   | { readonly type: 'ready' }
-  | { readonly type: 'member-url'; readonly peer: string; readonly url: string; readonly change: 'add' | undefined }
+  | {
+      readonly type: 'member-url';
+      readonly peer: string;
+      readonly url: string;
+      readonly change: 'add' | undefined;
+    }
   | { readonly type: 'member-removed'; readonly peer: string }
   | { readonly type: 'ending'; readonly how: 'signal' | 'closing' | 'removed' | 'panic' }
   | { readonly type: 'killed' }
   /** `isGone`: no connection is left. */
-  | { readonly type: 'stream-lost'; readonly peer: string; readonly loss: Loss; readonly isGone: boolean }
+  | {
+      readonly type: 'stream-lost';
+      readonly peer: string;
+      readonly loss: Loss;
+      readonly isGone: boolean;
+    }
   | { readonly type: 'stream-up'; readonly peer: string }
-  | { readonly type: 'unreachable'; readonly peer: string; readonly why: 'refused' | 'no-way' | 'no-answer' | 'other' }
+  | {
+      readonly type: 'unreachable';
+      readonly peer: string;
+      readonly why: 'refused' | 'no-way' | 'no-answer' | 'other';
+    }
   | { readonly type: 'heartbeat-late'; readonly peer: string; readonly over: number }
   | { readonly type: 'slow-sync'; readonly took: number }
-  | { readonly type: 'alarm'; readonly peer: string; readonly alarm: string; readonly state: 'raised' | 'disarmed' }
+  | {
+      readonly type: 'alarm';
+      readonly peer: string;
+      readonly alarm: string;
+      readonly state: 'raised' | 'disarmed';
+    }
   /** Any line: so long the process ran. */
   | { readonly type: 'line' };
 
@@ -63,7 +108,8 @@ export interface Reading {
 }
 
 const ROLES: readonly Role[] = ['leader', 'candidate', 'pre-candidate'];
-const roleOf = (text: string | undefined): Role => ROLES.find((role) => role === text) ?? 'follower';
+const roleOf = (text: string | undefined): Role =>
+  ROLES.find((role) => role === text) ?? 'follower';
 
 const ID = '([0-9a-f]{1,16})';
 const number = (text: string | undefined): number => Number(text ?? 0);
@@ -76,28 +122,49 @@ const RAFT: readonly (readonly [RegExp, Build])[] = [
     /^became (leader|follower|candidate|pre-candidate) at term (\d+)/,
     ([, role, term]) => ({ type: 'role', role: roleOf(role), term: number(term) }),
   ],
-  [new RegExp(`^elected leader ${ID} at term (\\d+)`), ([, peer = '', term]) => ({ type: 'leader', peer, term: number(term) })],
+  [
+    new RegExp(`^elected leader ${ID} at term (\\d+)`),
+    ([, peer = '', term]) => ({ type: 'leader', peer, term: number(term) }),
+  ],
   [
     new RegExp(`^changed leader from ${ID} to ${ID} at term (\\d+)`),
     ([, , peer = '', term]) => ({ type: 'leader', peer, term: number(term) }),
   ],
-  [new RegExp(`^lost leader ${ID} at term (\\d+)`), ([, peer = '', term]) => ({ type: 'leader-lost', peer, term: number(term) })],
-  [/^is starting a new election at term (\d+)/, ([, term]) => ({ type: 'campaign', term: number(term) })],
+  [
+    new RegExp(`^lost leader ${ID} at term (\\d+)`),
+    ([, peer = '', term]) => ({ type: 'leader-lost', peer, term: number(term) }),
+  ],
+  [
+    /^is starting a new election at term (\d+)/,
+    ([, term]) => ({ type: 'campaign', term: number(term) }),
+  ],
   [
     new RegExp(`^\\[[^\\]]*\\] sent MsgVote request to ${ID} at term (\\d+)`),
     ([, peer = '', term]) => ({ type: 'vote-asked', peer, term: number(term) }),
   ],
   [
     new RegExp(`^\\[[^\\]]*\\] cast Msg(Pre)?Vote for ${ID} \\[[^\\]]*\\] at term (\\d+)`),
-    ([, pre, peer = '', term]) => ({ type: 'vote-given', peer, term: number(term), isPre: pre !== undefined }),
+    ([, pre, peer = '', term]) => ({
+      type: 'vote-given',
+      peer,
+      term: number(term),
+      isPre: pre !== undefined,
+    }),
   ],
   [
     new RegExp(
       `^\\[logterm: (\\d+), index: (\\d+), vote: \\w+\\] (rejected|ignored) Msg(?:Pre)?Vote from ${ID} \\[logterm: (\\d+), index: (\\d+)\\] at term (\\d+)`,
     ),
     ([, ownTerm, ownIndex, how, peer = '', term, index, at]) => {
-      const isShorter = number(term) < number(ownTerm) || (number(term) === number(ownTerm) && number(index) < number(ownIndex));
-      return { type: 'vote-refused', peer, term: number(at), why: how === 'ignored' ? 'lease' : isShorter ? 'log' : 'taken' };
+      const isShorter =
+        number(term) < number(ownTerm) ||
+        (number(term) === number(ownTerm) && number(index) < number(ownIndex));
+      return {
+        type: 'vote-refused',
+        peer,
+        term: number(at),
+        why: how === 'ignored' ? 'lease' : isShorter ? 'log' : 'taken',
+      };
     },
   ],
   [
@@ -111,8 +178,16 @@ const RAFT: readonly (readonly [RegExp, Build])[] = [
     }),
   ],
   [
-    new RegExp(`^\\[term: (\\d+)\\] received a (\\w+) message with higher term from ${ID} \\[term: (\\d+)\\]`),
-    ([, left, message = '', peer = '', term]) => ({ type: 'higher-term', peer, term: number(term), left: number(left), message }),
+    new RegExp(
+      `^\\[term: (\\d+)\\] received a (\\w+) message with higher term from ${ID} \\[term: (\\d+)\\]`,
+    ),
+    ([, left, message = '', peer = '', term]) => ({
+      type: 'higher-term',
+      peer,
+      term: number(term),
+      left: number(left),
+      message,
+    }),
   ],
   [
     new RegExp(`^\\[term (\\d+)\\] received MsgTimeoutNow from ${ID}`),
@@ -121,7 +196,11 @@ const RAFT: readonly (readonly [RegExp, Build])[] = [
   [/^stepped down to follower since quorum is not active/, () => ({ type: 'no-quorum' })],
   [
     /^switched to configuration voters=\(([\d ]*)\)(?:&&\([\d ]*\))?(?: learners=\(([\d ]*)\))?/,
-    ([, voters, learners]) => ({ type: 'configuration', voters: ids(voters), learners: ids(learners) }),
+    ([, voters, learners]) => ({
+      type: 'configuration',
+      voters: ids(voters),
+      learners: ids(learners),
+    }),
   ],
 ];
 
@@ -132,7 +211,8 @@ const ids = (text: string | undefined): readonly string[] =>
     .filter((one) => one !== '')
     .map((one) => BigInt(one).toString(16));
 
-const SPEAKER = /^(?:raft\.node: )?([0-9a-f]{1,16}) (?=became|elected|changed|lost|is starting|\[|received|stepped|switched)/;
+const SPEAKER =
+  /^(?:raft\.node: )?([0-9a-f]{1,16}) (?=became|elected|changed|lost|is starting|\[|received|stepped|switched)/;
 
 function readRaft(message: string): Reading | undefined {
   const speaker = SPEAKER.exec(message);
@@ -161,14 +241,21 @@ function lossOf(error: string): Loss {
 function reachOf(error: string): 'refused' | 'no-way' | 'no-answer' | 'other' {
   if (error.includes('connection refused')) return 'refused';
   // Who is frozen still takes connections: its kernel does.
-  if (/awaiting headers|awaiting response headers|context deadline exceeded/.test(error) && !error.includes('dial tcp')) return 'no-answer';
+  if (
+    /awaiting headers|awaiting response headers|context deadline exceeded/.test(error) &&
+    !error.includes('dial tcp')
+  )
+    return 'no-answer';
   return /dial tcp.{0,1000}(?:timeout|no route|unreachable)/.test(error) ? 'no-way' : 'other';
 }
 
 type Reader = (line: LogLine) => Reading | undefined;
 
 const peerOf = (fields: string): string =>
-  field(fields, 'remote-peer-id') ?? field(fields, 'peer-id') ?? field(fields, 'remote-member-id') ?? '';
+  field(fields, 'remote-peer-id') ??
+  field(fields, 'peer-id') ??
+  field(fields, 'remote-member-id') ??
+  '';
 
 function own(fields: string, told: LogEvent): Reading {
   const id = field(fields, 'local-member-id');
@@ -209,7 +296,9 @@ const STRUCTURED: ReadonlyMap<string, Reader> = new Map<string, Reader>([
     'starting an etcd server',
     ({ fields }) => {
       const name = field(fields, 'name');
-      return name === undefined ? { told: { type: 'boot', cluster: '' } } : { told: start(true, fields), name };
+      return name === undefined
+        ? { told: { type: 'boot', cluster: '' } }
+        : { told: start(true, fields), name };
     },
   ],
   ['starting local member', ({ fields }) => own(fields, start(false))],
@@ -222,9 +311,22 @@ const STRUCTURED: ReadonlyMap<string, Reader> = new Map<string, Reader>([
       return { ...own(fields, { type: 'ready' }), ...(name === undefined ? {} : { name }) };
     },
   ],
-  ['added member', ({ fields }) => urlOf(fields, field(fields, 'added-peer-id'), field(fields, 'added-peer-peer-urls') ?? fields, 'add')],
+  [
+    'added member',
+    ({ fields }) =>
+      urlOf(
+        fields,
+        field(fields, 'added-peer-id'),
+        field(fields, 'added-peer-peer-urls') ?? fields,
+        'add',
+      ),
+  ],
   ['added remote peer', ({ fields }) => urlOf(fields, peerOf(fields), fields, undefined)],
-  ['removed member', ({ fields }) => own(fields, { type: 'member-removed', peer: field(fields, 'removed-remote-peer-id') ?? '' })],
+  [
+    'removed member',
+    ({ fields }) =>
+      own(fields, { type: 'member-removed', peer: field(fields, 'removed-remote-peer-id') ?? '' }),
+  ],
   ['received signal; shutting down', () => ({ told: { type: 'ending', how: 'signal' } })],
   [
     'closing etcd server',
@@ -242,21 +344,43 @@ const STRUCTURED: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
     ({ fields }) => ({
-      told: { type: 'heartbeat-late', peer: field(fields, 'to') ?? '', over: goMillis(field(fields, 'exceeded-duration') ?? '') },
+      told: {
+        type: 'heartbeat-late',
+        peer: field(fields, 'to') ?? '',
+        over: goMillis(field(fields, 'exceeded-duration') ?? ''),
+      },
     }),
   ],
-  ['slow fdatasync', ({ fields }) => ({ told: { type: 'slow-sync', took: goMillis(field(fields, 'took') ?? '') } })],
+  [
+    'slow fdatasync',
+    ({ fields }) => ({ told: { type: 'slow-sync', took: goMillis(field(fields, 'took') ?? '') } }),
+  ],
   ['alarm raised', ({ fields }) => alarm(field(fields, 'alarm'), field(fields, 'from'), 'raised')],
-  ['alarm disarmed', ({ fields }) => alarm(field(fields, 'alarm'), field(fields, 'from'), 'disarmed')],
+  [
+    'alarm disarmed',
+    ({ fields }) => alarm(field(fields, 'alarm'), field(fields, 'from'), 'disarmed'),
+  ],
 ]);
 
-function urlOf(fields: string, peer: string | undefined, urls: string, change: 'add' | undefined): Reading | undefined {
+function urlOf(
+  fields: string,
+  peer: string | undefined,
+  urls: string,
+  change: 'add' | undefined,
+): Reading | undefined {
   const url = /https?:\/\/[^"\],]+/.exec(urls)?.[0] ?? '';
-  return peer === undefined || peer === '' ? undefined : own(fields, { type: 'member-url', peer, url, change });
+  return peer === undefined || peer === ''
+    ? undefined
+    : own(fields, { type: 'member-url', peer, url, change });
 }
 
 const lost = (fields: string, isGone: boolean): Reading =>
-  own(fields, { type: 'stream-lost', peer: peerOf(fields), loss: lossOf(field(fields, 'error') ?? ''), isGone });
+  own(fields, {
+    type: 'stream-lost',
+    peer: peerOf(fields),
+    loss: lossOf(field(fields, 'error') ?? ''),
+    isGone,
+  });
 const unreachable = (fields: string): Reading => ({
   told: { type: 'unreachable', peer: peerOf(fields), why: reachOf(field(fields, 'error') ?? '') },
 });
@@ -268,22 +392,42 @@ type Bare = (found: readonly string[]) => Reading;
 
 /** Messages of 3.4 in its own form, where everything stands in the text. */
 const BARE: readonly (readonly [RegExp, Bare])[] = [
-  [/^etcd Version: (\S+)/, ([, version = '']) => ({ told: { type: 'boot', cluster: '', version } })],
+  [
+    /^etcd Version: (\S+)/,
+    ([, version = '']) => ({ told: { type: 'boot', cluster: '', version } }),
+  ],
   [/^initial cluster = (.+)/, ([, cluster = '']) => ({ told: { type: 'cluster', cluster } })],
-  [/^election = (\d+ms)$/, ([, timeout = '']) => ({ told: start(false, `"election-timeout":"${timeout}"`) })],
+  [
+    /^election = (\d+ms)$/,
+    ([, timeout = '']) => ({ told: start(false, `"election-timeout":"${timeout}"`) }),
+  ],
   [/^name = (\S+)$/, ([, name = '']) => ({ told: start(true), name })],
   [/^(?:re)?starting member ([0-9a-f]+) in cluster/, ([, id = '']) => ({ told: start(false), id })],
   [/^forcing restart of member ([0-9a-f]+) in cluster/, ([, id = '']) => ({ told: FORCED, id })],
   [/^published \{Name:(\S+) ClientURLs/, ([, name = '']) => ({ told: { type: 'ready' }, name })],
-  [/^added member ([0-9a-f]+) \[([^\],]+)/, ([, peer = '', url = '']) => ({ told: { type: 'member-url', peer, url, change: 'add' } })],
-  [/^removed member ([0-9a-f]+) from cluster/, ([, peer = '']) => ({ told: { type: 'member-removed', peer } })],
+  [
+    /^added member ([0-9a-f]+) \[([^\],]+)/,
+    ([, peer = '', url = '']) => ({ told: { type: 'member-url', peer, url, change: 'add' } }),
+  ],
+  [
+    /^removed member ([0-9a-f]+) from cluster/,
+    ([, peer = '']) => ({ told: { type: 'member-removed', peer } }),
+  ],
   [/^received \S+ signal, shutting down/, () => ({ told: { type: 'ending', how: 'signal' } })],
-  [/^the member has been permanently removed from the cluster/, () => ({ told: { type: 'ending', how: 'removed' } })],
+  [
+    /^the member has been permanently removed from the cluster/,
+    () => ({ told: { type: 'ending', how: 'removed' } }),
+  ],
   [
     /^failed to read ([0-9a-f]+) on stream [^(]*\((.*)\)$/,
-    ([, peer = '', error = '']) => ({ told: { type: 'stream-lost', peer, loss: lossOf(error), isGone: false } }),
+    ([, peer = '', error = '']) => ({
+      told: { type: 'stream-lost', peer, loss: lossOf(error), isGone: false },
+    }),
   ],
-  [/^peer ([0-9a-f]+) became inactive/, ([, peer = '']) => ({ told: { type: 'stream-lost', peer, loss: 'other', isGone: true } })],
+  [
+    /^peer ([0-9a-f]+) became inactive/,
+    ([, peer = '']) => ({ told: { type: 'stream-lost', peer, loss: 'other', isGone: true } }),
+  ],
   [/^peer ([0-9a-f]+) became active/, ([, peer = '']) => ({ told: { type: 'stream-up', peer } })],
   [
     /^failed to reach the peerURL\(\S+ of member ([0-9a-f]+) \((.*)\)$/,
@@ -295,9 +439,14 @@ const BARE: readonly (readonly [RegExp, Bare])[] = [
   ],
   [
     /^failed to send out heartbeat on time \(exceeded the \S+ timeout for ([^,]+), to ([0-9a-f]+)\)/,
-    ([, over = '', peer = '']) => ({ told: { type: 'heartbeat-late', peer, over: goMillis(over) } }),
+    ([, over = '', peer = '']) => ({
+      told: { type: 'heartbeat-late', peer, over: goMillis(over) },
+    }),
   ],
-  [/^sync duration of (\S+), expected less than/, ([, took = '']) => ({ told: { type: 'slow-sync', took: goMillis(took) } })],
+  [
+    /^sync duration of (\S+), expected less than/,
+    ([, took = '']) => ({ told: { type: 'slow-sync', took: goMillis(took) } }),
+  ],
   [
     /^alarm (\w+) (raised|disarmed) by (?:peer )?([0-9a-f]+)/,
     ([, name, state, peer]) => alarm(name, peer, state === 'raised' ? 'raised' : 'disarmed'),
@@ -311,13 +460,17 @@ const FATAL = /^\{"level":"(?:fatal|panic)"|^\S+ \S+ C \| |\s(?:fatal|panic)\s/;
 /** What a line tells, if it is of use here. */
 export function readSign(line: LogLine): Reading | undefined {
   const { message, fields, speaker, isCut } = line;
-  if (speaker === 'system') return /status=9\/KILL|Killed process|Kill process/.test(message) ? { told: { type: 'killed' } } : undefined;
+  if (speaker === 'system')
+    return /status=9\/KILL|Killed process|Kill process/.test(message)
+      ? { told: { type: 'killed' } }
+      : undefined;
   // A number at the end of what is left may have lost digits.
   const raft = isCut ? undefined : readRaft(message);
   if (raft !== undefined) return raft;
   const structured = STRUCTURED.get(message);
   if (structured !== undefined) return structured(line);
-  if (CRASHED.test(message) || FATAL.test(line.time)) return { told: { type: 'ending', how: 'panic' } };
+  if (CRASHED.test(message) || FATAL.test(line.time))
+    return { told: { type: 'ending', how: 'panic' } };
   // Only 3.4's own form has its values in the text; there the text is all that there is.
   if (fields !== message) return undefined;
   for (const [looks, build] of BARE) {

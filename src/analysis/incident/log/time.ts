@@ -21,12 +21,14 @@ export const NO_YEAR = 2000;
 
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 
-const ISO = /(\d{2,4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))? ?(Z|[+-]\d\d:?\d\d)?/;
+const ISO =
+  /(\d{2,4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))? ?(Z|[+-]\d\d:?\d\d)?/;
 const SYSLOG = /\b([A-Z][a-z]{2}|\d\d?月) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d+))?/;
 /** Seconds after 1970, as zap writes them when nobody tells it otherwise. */
 const EPOCH = /"ts":(\d{9,11}(?:\.\d+)?)/;
 
-const clock = (hour = '0', minute = '0', second = '0'): number => ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000;
+const clock = (hour = '0', minute = '0', second = '0'): number =>
+  ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000;
 
 function fraction(digits: string | undefined): { readonly at: number; readonly open: number } {
   if (digits === undefined) return { at: 0, open: 1000 };
@@ -48,7 +50,13 @@ function dayOf(year: string, month: string, day: string): number {
   if (known.text !== text)
     known = {
       text,
-      at: DAY * civilDays({ year: Number(year.length === 4 ? year : `20${year.slice(-2)}`), month: Number(month), day: Number(day) }),
+      at:
+        DAY *
+        civilDays({
+          year: Number(year.length === 4 ? year : `20${year.slice(-2)}`),
+          month: Number(month),
+          day: Number(day),
+        }),
     };
   return known.at;
 }
@@ -59,7 +67,10 @@ export function readStamp(text: string): Stamp | undefined {
   if (iso !== null) {
     const [, year = '', month = '', day = '', hour, minute, second, digits, zone] = iso;
     const part = fraction(digits);
-    return { at: dayOf(year, month, day) + clock(hour, minute, second) + part.at - zoneOf(zone), open: part.open };
+    return {
+      at: dayOf(year, month, day) + clock(hour, minute, second) + part.at - zoneOf(zone),
+      open: part.open,
+    };
   }
   const syslog = SYSLOG.exec(text);
   if (syslog !== null) {
@@ -94,11 +105,21 @@ export function timeText(at: number): string {
   return `${two(year, 4)}-${two(month)}-${two(day)}T${time}Z`;
 }
 
-const UNITS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, µs: 0.001, μs: 0.001, us: 0.001, ns: 0.000_001 };
+const UNITS: Readonly<Record<string, number>> = {
+  h: 3_600_000,
+  m: 60_000,
+  s: 1000,
+  ms: 1,
+  µs: 0.001,
+  μs: 0.001,
+  us: 0.001,
+  ns: 0.000_001,
+};
 
 /** A span of time as Go writes it (`1m2.5s`), in milliseconds. */
 export function goMillis(text: string): number {
   let sum = 0;
-  for (const [, value, unit] of text.matchAll(/(?<![\d.])([\d.]+)(h|ms|m|s|µs|μs|us|ns)/g)) sum += Number(value) * (UNITS[unit ?? ''] ?? 0);
+  for (const [, value, unit] of text.matchAll(/(?<![\d.])([\d.]+)(h|ms|m|s|µs|μs|us|ns)/g))
+    sum += Number(value) * (UNITS[unit ?? ''] ?? 0);
   return sum;
 }

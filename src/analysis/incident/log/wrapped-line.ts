@@ -14,7 +14,14 @@ type Entry = Readonly<Record<string, unknown>>;
 /** Where each has the line, its time, and who wrote it; the first that is there counts. */
 const TEXTS = ['MESSAGE', 'log', 'message', 'line'] as const;
 const TIMES = ['time', '@timestamp', 'timestamp'] as const;
-const WRITERS = ['CONTAINER_NAME', '_HOSTNAME', 'kubernetes.pod_name', 'kubernetes.pod.name', 'container_name', 'container.name'] as const;
+const WRITERS = [
+  'CONTAINER_NAME',
+  '_HOSTNAME',
+  'kubernetes.pod_name',
+  'kubernetes.pod.name',
+  'container_name',
+  'container.name',
+] as const;
 
 function textAt(entry: Entry, path: string): string | undefined {
   let value: unknown = entry;
@@ -49,7 +56,8 @@ function timeOf(entry: Entry): string {
  */
 function cellOf(text: string): string | undefined {
   const object = text.indexOf('"{""');
-  const begin = object >= 0 || !text.endsWith('"') ? object : (/^[^"]*[,;](?=")/.exec(text)?.[0].length ?? -1);
+  const begin =
+    object >= 0 || !text.endsWith('"') ? object : (/^[^"]*[,;](?=")/.exec(text)?.[0].length ?? -1);
   if (begin < 0) return undefined;
   const end = object < 0 ? text.length - 1 : text.lastIndexOf('}"') + 1;
   const line = text.slice(begin + 1, end > begin ? end : undefined).replaceAll('""', '"');
@@ -99,6 +107,10 @@ export function unwrapped(text: string): string {
   const line = lineOf(entry);
   if (line === undefined) return text;
   const program = textAt(entry, 'SYSLOG_IDENTIFIER') ?? textAt(entry, '_COMM');
-  const front = [timeOf(entry), first(entry, WRITERS) ?? '', program === undefined ? '' : `${program}[${textAt(entry, '_PID') ?? 0}]:`];
+  const front = [
+    timeOf(entry),
+    first(entry, WRITERS) ?? '',
+    program === undefined ? '' : `${program}[${textAt(entry, '_PID') ?? 0}]:`,
+  ];
   return [...front.filter((word) => word !== ''), line.trimEnd()].join(' ');
 }

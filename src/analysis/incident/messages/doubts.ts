@@ -19,14 +19,21 @@ export function doubtsOf(
 ): readonly string[] {
   const off = clocks.flatMap(({ member, shift, doubt }) => {
     if (doubt === undefined) return clocks.length > 1 ? [words.clockUnknown(member)] : [];
-    return Math.abs(shift) > CLOCKS_AGREE ? [words.clock(member, shift.toFixed(0), Math.ceil(doubt).toFixed(0))] : [];
+    return Math.abs(shift) > CLOCKS_AGREE
+      ? [words.clock(member, shift.toFixed(0), Math.ceil(doubt).toFixed(0))]
+      : [];
   });
   const isOneLog = lanes.filter(({ hasLog }) => hasLog).length < 2;
   // Who starts or ends tells it alone, most of the time.
-  const alone = events.filter(({ toldBy, member, what }) => !isOneLog && toldBy.length === 1 && toldBy[0] !== member && what !== 'leader');
+  const alone = events.filter(
+    ({ toldBy, member, what }) =>
+      !isOneLog && toldBy.length === 1 && toldBy[0] !== member && what !== 'leader',
+  );
   return [
     ...off,
     ...alone.map((event) => words.oneSided(told(event), event.toldBy[0] ?? '')),
-    ...files.flatMap(({ name, lines, skipped }) => (skipped > 0 ? [words.skipped(skipped, lines, name)] : [])),
+    ...files.flatMap(({ name, lines, skipped }) =>
+      skipped > 0 ? [words.skipped(skipped, lines, name)] : [],
+    ),
   ];
 }

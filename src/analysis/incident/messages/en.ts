@@ -1,6 +1,11 @@
 /** An incident told from logs, in English: why leaders changed, and what etcd's documentation advises. */
 
-import type { ElectionCause, Election, IncidentEvent, RoleSpan } from '#analysis/incident/incident.ts';
+import type {
+  ElectionCause,
+  Election,
+  IncidentEvent,
+  RoleSpan,
+} from '#analysis/incident/incident.ts';
 import type { NoScenario, ScenarioNotes } from '#analysis/incident/scenario.ts';
 
 const outcomes: Readonly<Record<Election['outcome'], string>> = {
@@ -54,12 +59,15 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
     'Writes that had not reached this member are lost. Remove the flag before the next start, and add the others one at a time, with empty data directories.',
   killed:
     'Find out what ended it: the journal or the container’s last state shows whether it ran out of memory, failed a probe or crashed. With an odd number of members, one on each machine, the loss of one costs a second or two of writes.',
-  stopped: 'Nothing is wrong. For maintenance, stop one member at a time and wait until it is healthy again; stop the leader last.',
+  stopped:
+    'Nothing is wrong. For maintenance, stop one member at a time and wait until it is healthy again; stop the leader last.',
   crashed:
     'Its last lines name the error. If the disk is full, free space and start it again. If its data is damaged, remove the member and add it again.',
-  removed: 'Transfer leadership to another member before you remove the leader: `etcdctl move-leader`.',
+  removed:
+    'Transfer leadership to another member before you remove the leader: `etcdctl move-leader`.',
   cut: 'Measure the round-trip time and packet loss between the members. The heartbeat interval should be about the round-trip time, and the election timeout at least ten times as long.',
-  frozen: 'Look for a paused virtual machine, a frozen container, swapping or CPU starvation. Reserve CPU time for etcd.',
+  frozen:
+    'Look for a paused virtual machine, a frozen container, swapping or CPU starvation. Reserve CPU time for etcd.',
   'slow-disk':
     'Give etcd a disk of its own, ideally an SSD, and a higher I/O priority. 99% of write-ahead log syncs should take less than 10 ms (`etcd_disk_wal_fsync_duration_seconds`). A longer election timeout hides the delay but does not fix it.',
   'no-majority':
@@ -71,7 +79,16 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
 };
 
 /** What happened, in a sentence. */
-function event({ what, member, term, alarm, state, isLearner, isCrash, isForced }: IncidentEvent): string {
+function event({
+  what,
+  member,
+  term,
+  alarm,
+  state,
+  isLearner,
+  isCrash,
+  isForced,
+}: IncidentEvent): string {
   switch (what) {
     case 'leader':
       return `${member} leads in term ${term}.`;
@@ -96,7 +113,9 @@ function event({ what, member, term, alarm, state, isLearner, isCrash, isForced 
     case 'member-promote':
       return `${member} is promoted from learner to voter.`;
     case 'alarm':
-      return state === 'disarmed' ? `The ${alarm} alarm on ${member} is disarmed.` : `${member} raises the ${alarm} alarm.`;
+      return state === 'disarmed'
+        ? `The ${alarm} alarm on ${member} is disarmed.`
+        : `${member} raises the ${alarm} alarm.`;
     case 'disk-slow':
       return `${member}’s disk is slow.`;
   }
@@ -115,7 +134,8 @@ function noScenario(reason: NoScenario): string {
 
 const notes: ScenarioNotes = {
   head: 'From logs: the same faults, and the same leaders in the same terms.',
-  steered: 'Timers alone did not elect these leaders, so the election timeout is long here and a command starts each election.',
+  steered:
+    'Timers alone did not elect these leaders, so the election timeout is long here and a command starts each election.',
   renamed: (number, name) => `${number} is ${name}`,
   terms: (offset) => `Terms begin at 2 here: add ${offset} to get the terms in the logs.`,
   alarm: (member, alarm, state) => `${member} had the alarm ${alarm} ${state ?? ''}`.trimEnd(),
@@ -133,14 +153,18 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
 
 /** What the dialog of an incident says. */
 const page = {
-  title: (files: readonly string[]): string => `What happened: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,
+  title: (files: readonly string[]): string =>
+    `What happened: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,
   reading: 'Reading the logs. The cluster keeps running.',
   private: 'The logs are read in this browser: nothing in them is sent anywhere.',
   cancel: 'Cancel',
-  span: (day: string, members: number): string => `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
-  parts: (events: number): string => `${events} events, shown and played in parts. This one begins at`,
+  span: (day: string, members: number): string =>
+    `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
+  parts: (events: number): string =>
+    `${events} events, shown and played in parts. This one begins at`,
   add: 'Add logs of other members',
-  passedOver: (files: readonly string[]): string => `Skipped, because they are not etcd logs: ${files.join(', ')}.`,
+  passedOver: (files: readonly string[]): string =>
+    `Skipped, because they are not etcd logs: ${files.join(', ')}.`,
   explain: 'Explain',
   play: 'Play this',
   playing: 'Looking for a run that elects the same leaders…',
@@ -152,9 +176,11 @@ const page = {
   noDoubts: 'Every log agrees with the others.',
   suggested: 'probably',
   onlySuggested: (event: string): string => `Suggested, not proven: ${event}`,
-  suggestedMeans: 'Dashed lines and “probably”: the logs suggest it, but something else could look the same.',
+  suggestedMeans:
+    'Dashed lines and “probably”: the logs suggest it, but something else could look the same.',
   scrolls: 'Scroll the drawing sideways for the rest.',
-  rangeMeans: 'A thin bar on a marker: it happened somewhere in that span, as far as the logs and clocks show.',
+  rangeMeans:
+    'A thin bar on a marker: it happened somewhere in that span, as far as the logs and clocks show.',
   noLog: 'no log',
   lines: (count: number): string => (count === 1 ? '1 log line' : `${count} log lines`),
   noLines: 'No log line says so: it is inferred from the others.',
@@ -169,7 +195,8 @@ const page = {
 export const englishIncident = {
   event,
   noScenario,
-  onePart: (part: number, parts: number): string => `This is part ${part} of ${parts}; --part chooses another.`,
+  onePart: (part: number, parts: number): string =>
+    `This is part ${part} of ${parts}; --part chooses another.`,
   notes,
   page,
   cause,
@@ -181,7 +208,8 @@ export const englishIncident = {
     `${member} ${tries === 1 ? 'asked for votes' : `asked for votes ${tries} times in ${seconds} s`} (up to term ${term}), ${outcomes[outcome]}.`,
   clock: (member: string, shift: string, doubt: string | undefined): string =>
     `${member}’s clock was ${shift.replace('-', '')} ms ${shift.startsWith('-') ? 'ahead of' : 'behind'} the others and is corrected${doubt === undefined ? '' : `, to within ${doubt} ms`}.`,
-  clockUnknown: (member: string): string => `No message ties ${member}’s clock to the others: its times may be off.`,
+  clockUnknown: (member: string): string =>
+    `No message ties ${member}’s clock to the others: its times may be off.`,
   oneSided: (event: string, member: string): string => `Only in ${member}’s log: ${event}`,
   skipped: (count: number, lines: number, file: string): string =>
     `${file}: ${count} of ${lines} lines are not from etcd and were skipped.`,

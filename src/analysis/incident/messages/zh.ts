@@ -1,6 +1,11 @@
 /** 根据日志讲述一次事故：领导者为何更换，以及 etcd 文档的建议。 */
 
-import type { Election, ElectionCause, IncidentEvent, RoleSpan } from '#analysis/incident/incident.ts';
+import type {
+  Election,
+  ElectionCause,
+  IncidentEvent,
+  RoleSpan,
+} from '#analysis/incident/incident.ts';
 import type { NoScenario } from '#analysis/incident/scenario.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
@@ -51,28 +56,43 @@ function cause(why: ElectionCause): string {
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
   anew: '快照之后的写入已丢失，修订版本可能倒退。请重启正在监听或缓存键的客户端。',
-  forced: '尚未到达该成员的写入已丢失。下次启动前请去掉这个参数，再逐个添加其他成员，它们的数据目录必须为空。',
+  forced:
+    '尚未到达该成员的写入已丢失。下次启动前请去掉这个参数，再逐个添加其他成员，它们的数据目录必须为空。',
   killed:
     '查明进程结束的原因：系统日志或容器的上次状态会说明是内存不足、探测失败还是崩溃。成员数为奇数且各在一台机器上时，失去一个成员只会使写入中断一两秒。',
   stopped: '一切正常。维护时每次只停一个成员，等它恢复健康后再停下一个；最后停领导者。',
-  crashed: '它的最后几行日志写明了错误。如果磁盘已满，请释放空间后重新启动。如果数据损坏，请先移除再重新添加该成员。',
+  crashed:
+    '它的最后几行日志写明了错误。如果磁盘已满，请释放空间后重新启动。如果数据损坏，请先移除再重新添加该成员。',
   removed: '移除领导者之前，先用 `etcdctl move-leader` 把领导权移交给别的成员。',
   cut: '测量成员之间的往返时间和丢包率。心跳间隔应接近往返时间，选举超时至少为其十倍。',
   frozen: '检查是否有虚拟机暂停、容器冻结、内存换页或处理器不足。为 etcd 保留处理器时间。',
   'slow-disk':
     '让 etcd 独占一块磁盘，最好是 SSD，并提高其 I/O 优先级。预写日志的同步有 99% 应在 10 ms 内完成（`etcd_disk_wal_fsync_duration_seconds`）。延长选举超时只会掩盖延迟，不能解决问题。',
-  'no-majority': '每次只停止一个成员，并把成员放在不会同时故障的机器上。三个成员可以承受失去一个，五个可以承受失去两个。',
+  'no-majority':
+    '每次只停止一个成员，并把成员放在不会同时故障的机器上。三个成员可以承受失去一个，五个可以承受失去两个。',
   'handed-over': undefined,
   disturbed: '预投票可以避免这种情况：`--pre-vote`，自 3.5 起默认开启。',
-  silent: '查看当时磁盘和网络的指标：`etcd_disk_wal_fsync_duration_seconds` 和 `etcd_network_peer_round_trip_time_seconds`。',
+  silent:
+    '查看当时磁盘和网络的指标：`etcd_disk_wal_fsync_duration_seconds` 和 `etcd_network_peer_round_trip_time_seconds`。',
 };
 
-function event({ what, member, term, alarm, state, isLearner, isCrash, isForced }: IncidentEvent): string {
+function event({
+  what,
+  member,
+  term,
+  alarm,
+  state,
+  isLearner,
+  isCrash,
+  isForced,
+}: IncidentEvent): string {
   switch (what) {
     case 'leader':
       return `${member} 在任期 ${term} 担任领导者。`;
     case 'start':
-      return isForced === true ? `${member} 的进程以 --force-new-cluster 启动，成为唯一的成员。` : `${member} 的进程启动。`;
+      return isForced === true
+        ? `${member} 的进程以 --force-new-cluster 启动，成为唯一的成员。`
+        : `${member} 的进程启动。`;
     case 'kill':
       return `${member} 的进程突然结束，没有留下关闭日志。`;
     case 'stop':
@@ -92,7 +112,9 @@ function event({ what, member, term, alarm, state, isLearner, isCrash, isForced 
     case 'member-promote':
       return `学习者 ${member} 获得投票权。`;
     case 'alarm':
-      return state === 'disarmed' ? `${member} 的告警 ${alarm} 已解除。` : `${member} 发出告警 ${alarm}。`;
+      return state === 'disarmed'
+        ? `${member} 的告警 ${alarm} 已解除。`
+        : `${member} 发出告警 ${alarm}。`;
     case 'disk-slow':
       return `${member} 的磁盘过慢。`;
   }
@@ -162,7 +184,8 @@ export const chineseIncident: typeof englishIncident = {
     steered: '仅靠计时器得不到这些领导者。因此这里的选举超时很长，每次选举都由一行命令发起。',
     renamed: (number, name) => `${number} 即 ${name}`,
     terms: (offset) => `这里的任期从 2 开始：加 ${offset} 即为日志中的任期。`,
-    alarm: (member, alarm, state) => `${member} ${state === 'disarmed' ? '解除' : '发出'}告警 ${alarm}`,
+    alarm: (member, alarm, state) =>
+      `${member} ${state === 'disarmed' ? '解除' : '发出'}告警 ${alarm}`,
   },
   page,
   cause,

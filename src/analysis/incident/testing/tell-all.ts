@@ -8,6 +8,7 @@ export function tellAll(given: readonly GivenLog[]): Incident {
   const steps = analyzeIncident(given, 2024);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
-  if (step.value.type === 'error') throw new Error(`${step.value.file}: ${step.value.problem.type}`);
+  if (step.value.type === 'error')
+    throw new Error(`${step.value.file}: ${step.value.problem.type}`);
   return step.value.incident;
 }

@@ -10,7 +10,9 @@ import { playScenarioSync } from '#sim/scenario/driver.ts';
 
 describe('the run to', () => {
   // Of figure 7 the whole is enough.
-  it.each(FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)))('$name ends there', ({ text }) => {
+  it.each(
+    FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)),
+  )('$name ends there', ({ text }) => {
     const { lines, code } = possibleState(utf8(text));
     expect(lines.at(-1), lines.at(-2)).toBe('possible');
     expect(code).toBe(0);
@@ -19,14 +21,22 @@ describe('the run to', () => {
 
 describe('the dead', () => {
   it('have on their disks what was drawn: started again, they are as they were', () => {
-    const { lines } = possibleState(utf8('a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3\n'));
+    const { lines } = possibleState(
+      utf8('a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3\n'),
+    );
     expect(lines.at(-1)).toBe('possible');
     // Terms are higher by 2, and 8 entries stand before the drawn ones.
     const again = `play restart etcd-2,etcd-3
 play until "alive etcd-2 and alive etcd-3 and last = 11 on etcd-2 and last = 10 on etcd-3" --within 1s
 play until "term = 8 on etcd-2 and entry 11 = 6 on etcd-2 and term = 5 on etcd-3 and entry 10 = 5 on etcd-3" --within 1ms`;
     const text = [...lines.slice(0, -1), again].join('\n');
-    const setup = { text, programs: PROGRAMS, print: () => {}, output: () => {}, possible: possibleState };
+    const setup = {
+      text,
+      programs: PROGRAMS,
+      print: () => {},
+      output: () => {},
+      possible: possibleState,
+    };
     expect(playScenarioSync(setup, createEtcdHost()).failure).toBeUndefined();
   });
 });
@@ -60,7 +70,13 @@ describe('an answer', () => {
   it('is given by play possible in a terminal', () => {
     const text =
       "play new --nodes 1 --seed 1\nprintf 'a: 1 1\\nb: 1 2\\nc: 2 2\\n' > drawn\nplay possible drawn\nexpect impossible: one-past\nexpect-exit 1\n";
-    const setup = { text, programs: PROGRAMS, print: () => {}, output: () => {}, possible: possibleState };
+    const setup = {
+      text,
+      programs: PROGRAMS,
+      print: () => {},
+      output: () => {},
+      possible: possibleState,
+    };
     expect(playScenarioSync(setup, createEtcdHost()).failure).toBeUndefined();
   });
 });

@@ -15,7 +15,11 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 export const POSSIBLE_EXITS = { possible: 0, impossible: 1, 'not found': 2, unread: 2 } as const;
 
-const unread = (problem: string): PossibleState => ({ problem, lines: [], code: POSSIBLE_EXITS.unread });
+const unread = (problem: string): PossibleState => ({
+  problem,
+  lines: [],
+  code: POSSIBLE_EXITS.unread,
+});
 
 /** Answers for a file. */
 export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState {
@@ -27,18 +31,36 @@ export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState 
   switch (answer.type) {
     case 'possible': {
       const played = loadScenario('the run', answer.lines.join('\n'), PROGRAMS);
-      if (played.type === 'ok') return { problem: undefined, lines: [...answer.lines, 'possible'], code: POSSIBLE_EXITS.possible };
-      return notFound(`No rule forbids it, but the cluster did not follow the run that should lead there: ${played.message}`);
+      if (played.type === 'ok')
+        return {
+          problem: undefined,
+          lines: [...answer.lines, 'possible'],
+          code: POSSIBLE_EXITS.possible,
+        };
+      return notFound(
+        `No rule forbids it, but the cluster did not follow the run that should lead there: ${played.message}`,
+      );
     }
     case 'impossible': {
       const { part, breach } = answer;
       const head = 'The smallest part that is already impossible:';
-      const lines = [breachText(part, breach), head, ...part.map((member) => `  ${memberLine(member)}`), `impossible: ${breach.rule}`];
+      const lines = [
+        breachText(part, breach),
+        head,
+        ...part.map((member) => `  ${memberLine(member)}`),
+        `impossible: ${breach.rule}`,
+      ];
       return { problem: undefined, lines, code: POSSIBLE_EXITS.impossible };
     }
     case 'not-found':
-      return notFound(`Neither a run that leads there nor a proof that there is none within ${answer.steps} steps.`);
+      return notFound(
+        `Neither a run that leads there nor a proof that there is none within ${answer.steps} steps.`,
+      );
   }
 }
 
-const notFound = (why: string): PossibleState => ({ problem: undefined, lines: [why, 'not found'], code: POSSIBLE_EXITS['not found'] });
+const notFound = (why: string): PossibleState => ({
+  problem: undefined,
+  lines: [why, 'not found'],
+  code: POSSIBLE_EXITS['not found'],
+});

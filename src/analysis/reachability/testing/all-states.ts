@@ -19,7 +19,8 @@ interface State {
 
 const lastTerm = (log: string): number => Number(log.at(-1) ?? 0);
 const isBehind = (log: string, other: string): boolean =>
-  lastTerm(log) < lastTerm(other) || (lastTerm(log) === lastTerm(other) && log.length <= other.length);
+  lastTerm(log) < lastTerm(other) ||
+  (lastTerm(log) === lastTerm(other) && log.length <= other.length);
 const keyOf = ({ members, committed }: State): string =>
   `${members
     .map(({ log, leads, term }) => `${log}/${leads}/${term}`)
@@ -30,7 +31,10 @@ const keyOf = ({ members, committed }: State): string =>
 function takes(log: string, leader: string): readonly string[] {
   let common = 0;
   while (common < log.length && common < leader.length && log[common] === leader[common]) common++;
-  return [log, ...Array.from({ length: leader.length - common }, (_, i) => leader.slice(0, common + 1 + i))];
+  return [
+    log,
+    ...Array.from({ length: leader.length - common }, (_, i) => leader.slice(0, common + 1 + i)),
+  ];
 }
 
 function* elections(state: State, term: number, entriesMax: number): Generator<State> {
@@ -38,7 +42,12 @@ function* elections(state: State, term: number, entriesMax: number): Generator<S
   for (const [leader, { log: base }] of state.members.entries()) {
     for (let voters = 0; voters < 2 ** state.members.length; voters++) {
       const ballots = state.members.filter((_, i) => (voters & (1 << i)) !== 0);
-      if ((voters & (1 << leader)) === 0 || ballots.length !== majority || ballots.some(({ log }) => !isBehind(log, base))) continue;
+      if (
+        (voters & (1 << leader)) === 0 ||
+        ballots.length !== majority ||
+        ballots.some(({ log }) => !isBehind(log, base))
+      )
+        continue;
       for (let log = base; log.length <= entriesMax; log += term) {
         let ends: readonly (readonly Member[])[] = [[]];
         for (const [i, member] of state.members.entries()) {
@@ -46,13 +55,18 @@ function* elections(state: State, term: number, entriesMax: number): Generator<S
           const after =
             i === leader
               ? [{ log, leads: term, term }]
-              : takes(member.log, log).map((one) => (heard || one !== member.log ? { log: one, leads: 0, term } : member));
+              : takes(member.log, log).map((one) =>
+                  heard || one !== member.log ? { log: one, leads: 0, term } : member,
+                );
           ends = ends.flatMap((end) => after.map((one) => [...end, one]));
         }
         for (const members of ends) {
           let { committed } = state;
           for (let length = base.length + 1; length <= log.length; length++)
-            if (members.filter((one) => one.log.startsWith(log.slice(0, length))).length >= majority) committed = log.slice(0, length);
+            if (
+              members.filter((one) => one.log.startsWith(log.slice(0, length))).length >= majority
+            )
+              committed = log.slice(0, length);
           yield { members, committed };
         }
       }
@@ -62,11 +76,15 @@ function* elections(state: State, term: number, entriesMax: number): Generator<S
 
 /** States by their keys. */
 export function allStates(size: number, terms: number, entriesMax: number): readonly State[] {
-  const first: State = { members: Array.from({ length: size }, () => ({ log: '', leads: 0, term: 0 })), committed: '' };
+  const first: State = {
+    members: Array.from({ length: size }, () => ({ log: '', leads: 0, term: 0 })),
+    committed: '',
+  };
   const states = new Map([[keyOf(first), first]]);
   for (let term = 1; term <= terms; term++) {
     const before = [...states.values()];
-    for (const state of before) for (const next of elections(state, term, entriesMax)) states.set(keyOf(next), next);
+    for (const state of before)
+      for (const next of elections(state, term, entriesMax)) states.set(keyOf(next), next);
   }
   return [...states.values()];
 }

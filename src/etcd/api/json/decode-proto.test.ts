@@ -7,7 +7,8 @@ const range = (text: string) => messageFromProtoJson('etcdserverpb.RangeRequest'
 
 describe('the gateway of etcd 3.6', () => {
   it('reads both spellings of a name, numbers in quotes, and what says nothing', () => {
-    const text = '{"key":"YQ==","range_end":"AA==","limit":"2","sortOrder":"DESCEND","bogus":[{"a":[1]}],"revision":null}';
+    const text =
+      '{"key":"YQ==","range_end":"AA==","limit":"2","sortOrder":"DESCEND","bogus":[{"a":[1]}],"revision":null}';
     expect(range(text)).toEqual(messageFromJson('etcdserverpb.RangeRequest', text));
     expect(range('')).toEqual(range('{}'));
   });
@@ -25,11 +26,17 @@ describe('the gateway of etcd 3.6', () => {
   });
 
   it.each([
-    ['{"key":"AA==","range_end":"AA==","rangeEnd":"AA=="}', '(line 1:34): duplicate field "rangeEnd"'],
+    [
+      '{"key":"AA==","range_end":"AA==","rangeEnd":"AA=="}',
+      '(line 1:34): duplicate field "rangeEnd"',
+    ],
     ['{"key":"a"}', '(line 1:8): invalid value for bytes field key: "a"'],
     ['{"key":"AA==",\n "limit":"x"}', '(line 2:10): invalid value for int64 field limit: "x"'],
     ['{"limit":1.5}', '(line 1:10): invalid value for int64 field limit: 1.5'],
-    ['{"limit":9223372036854775808}', '(line 1:10): invalid value for int64 field limit: 9223372036854775808'],
+    [
+      '{"limit":9223372036854775808}',
+      '(line 1:10): invalid value for int64 field limit: 9223372036854775808',
+    ],
     ['{"serializable":"true"}', '(line 1:17): invalid value for bool field serializable: "true"'],
     ['[]', 'syntax error (line 1:1): unexpected token ['],
   ])('refuses %s', (text, problem) => {

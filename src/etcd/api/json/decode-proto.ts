@@ -78,7 +78,10 @@ class Tokens {
       if (next.length < 6) throw new Refusal(`${PREFIX}unexpected EOF`);
       const text = fromUtf8(next);
       const isPair = first < 0xdc00 && /^\\u[dD][c-fC-F]/.test(text);
-      if (!isPair) throw new Refusal(`${PREFIX}syntax error (${this.place(at)}): invalid escape code ${goQuote(text)} in string`);
+      if (!isPair)
+        throw new Refusal(
+          `${PREFIX}syntax error (${this.place(at)}): invalid escape code ${goQuote(text)} in string`,
+        );
       i += 6;
     }
   }
@@ -112,11 +115,16 @@ class Tokens {
  */
 export function messageFromProtoJson(type: string, text: string, isSpaced: boolean): DecodeResult {
   const scanned = scanJson(text);
-  if (scanned.type === 'error') return scanned.message === 'EOF' ? { type: 'ok', message: zeroMessage(type) } : scanned;
+  if (scanned.type === 'error')
+    return scanned.message === 'EOF' ? { type: 'ok', message: zeroMessage(type) } : scanned;
   try {
     return { type: 'ok', message: readMessage(type, new Tokens(text.trimStart())) };
   } catch (error) {
-    if (error instanceof Refusal) return { type: 'error', message: isSpaced ? error.message : error.message.replace(PREFIX, PLAIN_PREFIX) };
+    if (error instanceof Refusal)
+      return {
+        type: 'error',
+        message: isSpaced ? error.message : error.message.replace(PREFIX, PLAIN_PREFIX),
+      };
     throw error;
   }
 }
@@ -137,11 +145,13 @@ function readMessage(type: string, tokens: Tokens): Message {
       tokens.skip();
       continue;
     }
-    if (seen.has(field.name)) throw new Refusal(`${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`);
+    if (seen.has(field.name))
+      throw new Refusal(`${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`);
     seen.add(field.name);
     if (tokens.peek.raw === 'null') tokens.take();
     else if (field.repeated === true) out[field.prop] = readList(field, tokens);
-    else if (field.oneof === undefined) out[field.prop] = readValue(field, tokens) ?? out[field.prop];
+    else if (field.oneof === undefined)
+      out[field.prop] = readValue(field, tokens) ?? out[field.prop];
     else {
       if (out[field.oneof] !== undefined)
         throw new Refusal(
@@ -152,7 +162,8 @@ function readMessage(type: string, tokens: Tokens): Message {
   }
 }
 
-const snake = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+const snake = (name: string): string =>
+  name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 function readList(field: FieldSchema, tokens: Tokens): readonly unknown[] {
   const open = tokens.take();
@@ -172,7 +183,9 @@ function readValue(field: FieldSchema, tokens: Tokens): unknown {
   const token = tokens.take();
   const value = readScalar(field, token);
   if (value === REFUSED)
-    throw new Refusal(`${PREFIX}(${tokens.place(token.at)}): invalid value for ${field.kind} field ${field.prop}: ${token.raw}`);
+    throw new Refusal(
+      `${PREFIX}(${tokens.place(token.at)}): invalid value for ${field.kind} field ${field.prop}: ${token.raw}`,
+    );
   return value;
 }
 
@@ -194,13 +207,16 @@ function readScalar(field: FieldSchema, token: Token): unknown {
     case 'uint32':
       return numberOr(readInteger(token, 0n, 2n ** 32n - 1n));
     case 'enum':
-      return isText ? ENUMS[field.type ?? '']?.[textOf(token)] : numberOr(readInteger(token, -(2n ** 31n), 2n ** 31n - 1n));
+      return isText
+        ? ENUMS[field.type ?? '']?.[textOf(token)]
+        : numberOr(readInteger(token, -(2n ** 31n), 2n ** 31n - 1n));
     case 'message':
       return REFUSED;
   }
 }
 
-const numberOr = (value: bigint | typeof REFUSED): number | typeof REFUSED => (value === REFUSED ? REFUSED : Number(value));
+const numberOr = (value: bigint | typeof REFUSED): number | typeof REFUSED =>
+  value === REFUSED ? REFUSED : Number(value);
 
 /**
  * Both alphabets are read, with and without padding: a length of whole fours has it. Line breaks are passed over, and
@@ -208,11 +224,17 @@ const numberOr = (value: bigint | typeof REFUSED): number | typeof REFUSED => (v
  */
 function readBytes(text: string): unknown {
   if (text === '') return EMPTY_BYTES;
-  const standard = /[-_]/.test(text) ? (/[+/]/.test(text) ? '!' : text.replaceAll('-', '+').replaceAll('_', '/')) : text;
+  const standard = /[-_]/.test(text)
+    ? /[+/]/.test(text)
+      ? '!'
+      : text.replaceAll('-', '+').replaceAll('_', '/')
+    : text;
   const isPadded = text.length % 4 === 0;
   if (!isPadded && standard.includes('=')) return REFUSED;
   const bare = standard.replace(/[\r\n]/g, '');
-  const decoded = fromBase64(isPadded ? standard : bare.padEnd(Math.ceil(bare.length / 4) * 4, '='));
+  const decoded = fromBase64(
+    isPadded ? standard : bare.padEnd(Math.ceil(bare.length / 4) * 4, '='),
+  );
   return decoded.type === 'ok' ? decoded.bytes : REFUSED;
 }
 
@@ -230,6 +252,8 @@ function readInteger(token: Token, low: bigint, high: bigint): bigint | typeof R
   if (/^0+$/.test(digits)) return 0n;
   const isWhole = shift >= 0 || /^0+$/.test(digits.slice(shift));
   if (!isWhole || shift > EXPONENT_MAX || digits.length + shift <= 0) return REFUSED;
-  const value = BigInt(`${sign}${shift >= 0 ? digits.padEnd(digits.length + shift, '0') : digits.slice(0, shift)}`);
+  const value = BigInt(
+    `${sign}${shift >= 0 ? digits.padEnd(digits.length + shift, '0') : digits.slice(0, shift)}`,
+  );
   return value < low || value > high ? REFUSED : value;
 }

@@ -13,7 +13,9 @@ import type { FieldSchema } from '#etcd/api/schema.ts';
 
 /** A message as its codec takes it. */
 export type Message = Readonly<Record<string, unknown>>;
-export type DecodeResult = { readonly type: 'ok'; readonly message: Message } | { readonly type: 'error'; readonly message: string };
+export type DecodeResult =
+  | { readonly type: 'ok'; readonly message: Message }
+  | { readonly type: 'error'; readonly message: string };
 
 /** Thrown within this file only. */
 class JsonProblem extends Error {}
@@ -25,7 +27,8 @@ class JsonProblem extends Error {}
  */
 export function messageFromJson(type: string, text: string): DecodeResult {
   const scanned = scanJson(text);
-  if (scanned.type === 'error') return scanned.message === 'EOF' ? { type: 'ok', message: zeroMessage(type) } : scanned;
+  if (scanned.type === 'error')
+    return scanned.message === 'EOF' ? { type: 'ok', message: zeroMessage(type) } : scanned;
   try {
     return { type: 'ok', message: readMessage(type, scanned.node) };
   } catch (error) {
@@ -57,7 +60,8 @@ function zeroValue(field: FieldSchema): unknown {
 /** A message of which nothing is said. */
 export function zeroMessage(type: string): Record<string, unknown> {
   const out: Record<string, unknown> = {};
-  for (const field of MESSAGES[type] ?? []) out[field.oneof ?? field.prop] = field.oneof === undefined ? zeroValue(field) : undefined;
+  for (const field of MESSAGES[type] ?? [])
+    out[field.oneof ?? field.prop] = field.oneof === undefined ? zeroValue(field) : undefined;
   return out;
 }
 
@@ -75,9 +79,13 @@ function readMessage(type: string, node: JsonNode): Message {
     // When both spellings are there the camelCase one counts.
     const value = values.get(field.prop) ?? values.get(field.name);
     if (value === undefined || value.type === 'null') continue;
-    if (field.oneof !== undefined) out[field.oneof] = { type: field.prop, value: readScalar(field, value) };
+    if (field.oneof !== undefined)
+      out[field.oneof] = { type: field.prop, value: readScalar(field, value) };
     else if (field.repeated === true)
-      out[field.prop] = value.type === 'array' ? value.items.map((item) => readScalar(field, item)) : mismatch(value, '[]json.RawMessage');
+      out[field.prop] =
+        value.type === 'array'
+          ? value.items.map((item) => readScalar(field, item))
+          : mismatch(value, '[]json.RawMessage');
     else out[field.prop] = readScalar(field, value);
   }
   return out;
@@ -90,7 +98,8 @@ function readScalar(field: FieldSchema, node: JsonNode): unknown {
     case 'bytes': {
       if (node.type === 'null') return EMPTY_BYTES;
       // Go reads a list of numbers into bytes as well.
-      if (node.type === 'array') return Uint8Array.from(node.items, (item) => (item.type === 'null' ? 0 : readByte(item)));
+      if (node.type === 'array')
+        return Uint8Array.from(node.items, (item) => (item.type === 'null' ? 0 : readByte(item)));
       if (node.type !== 'string') return mismatch(node, '[]uint8');
       const decoded = fromBase64(node.text);
       if (decoded.type === 'error') throw new JsonProblem(decoded.message);
@@ -125,7 +134,9 @@ function readInteger(node: JsonNode, goType: string, low: bigint, high: bigint):
   // Go's unsigned reader takes no sign at all, not even of a zero.
   const value = (low < 0n ? /^-?\d+$/ : /^\d+$/).test(inner.text) ? BigInt(inner.text) : undefined;
   if (value === undefined || value < low || value > high)
-    throw new JsonProblem(`json: cannot unmarshal number ${inner.text} into Go value of type ${goType}`);
+    throw new JsonProblem(
+      `json: cannot unmarshal number ${inner.text} into Go value of type ${goType}`,
+    );
   return value;
 }
 
@@ -142,7 +153,8 @@ function readEnum(type: string, node: JsonNode): number {
   if (node.type === 'string') {
     // Names are looked up and shown as they were written, escapes and all.
     const value = ENUMS[type]?.[node.raw];
-    if (value === undefined) throw new JsonProblem(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);
+    if (value === undefined)
+      throw new JsonProblem(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);
     return value;
   }
   return Number(readInteger(node, goEnumName(type), -(2n ** 31n), 2n ** 31n - 1n));

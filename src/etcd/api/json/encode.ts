@@ -11,11 +11,17 @@ import type { FieldSchema } from '#etcd/api/schema.ts';
 export function goJsonString(text: string): string {
   return JSON.stringify(text)
     .replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)
-    .replace(/(?<!\\)((?:\\\\)*)\\([bf])/g, (_, slashes: string, c: string) => `${slashes}${c === 'b' ? '\\u0008' : '\\u000c'}`);
+    .replace(
+      /(?<!\\)((?:\\\\)*)\\([bf])/g,
+      (_, slashes: string, c: string) => `${slashes}${c === 'b' ? '\\u0008' : '\\u000c'}`,
+    );
 }
 
 const ENUM_NAMES: ReadonlyMap<string, ReadonlyMap<number, string>> = new Map(
-  Object.entries(ENUMS).map(([type, values]) => [type, new Map(Object.entries(values).map(([name, n]) => [n, name]))]),
+  Object.entries(ENUMS).map(([type, values]) => [
+    type,
+    new Map(Object.entries(values).map(([name, n]) => [n, name])),
+  ]),
 );
 
 /** How a message is written: what stands between two values, and how a text is escaped. */
@@ -33,7 +39,8 @@ const SPACED_STYLE: Style = { ...PROTO_STYLE, comma: ', ' };
  * @param type full message name
  * @param message a decoded message of that type
  */
-export const messageToJson = (type: string, message: object): string => writeMessage(type, message, GO_STYLE);
+export const messageToJson = (type: string, message: object): string =>
+  writeMessage(type, message, GO_STYLE);
 
 /** Writes a message as the gateway of 3.6 does. @param isSpaced with a blank behind each comma */
 export const messageToProtoJson = (type: string, message: object, isSpaced: boolean): string =>
@@ -44,22 +51,33 @@ function writeMessage(type: string, message: object, style: Style): string {
   const parts: string[] = [];
   for (const field of MESSAGES[type] ?? []) {
     const json =
-      field.oneof === undefined ? fieldToJson(field, values.get(field.prop), style) : caseToJson(field, values.get(field.oneof), style);
+      field.oneof === undefined
+        ? fieldToJson(field, values.get(field.prop), style)
+        : caseToJson(field, values.get(field.oneof), style);
     if (json !== undefined) parts.push(`${goJsonString(field.name)}:${json}`);
   }
   return `{${parts.join(style.comma)}}`;
 }
 
 function caseToJson(field: FieldSchema, union: unknown, style: Style): string | undefined {
-  if (typeof union !== 'object' || union === null || !('type' in union) || !('value' in union) || union.type !== field.prop)
+  if (
+    typeof union !== 'object' ||
+    union === null ||
+    !('type' in union) ||
+    !('value' in union) ||
+    union.type !== field.prop
+  )
     return undefined;
   return valueToJson(field, union.value, style);
 }
 
 function fieldToJson(field: FieldSchema, value: unknown, style: Style): string | undefined {
   if (field.repeated === true)
-    return Array.isArray(value) && value.length > 0 ? `[${value.map((v) => valueToJson(field, v, style)).join(style.comma)}]` : undefined;
-  if (value === undefined || value === 0 || value === 0n || value === false || value === '') return undefined;
+    return Array.isArray(value) && value.length > 0
+      ? `[${value.map((v) => valueToJson(field, v, style)).join(style.comma)}]`
+      : undefined;
+  if (value === undefined || value === 0 || value === 0n || value === false || value === '')
+    return undefined;
   if (value instanceof Uint8Array && value.length === 0) return undefined;
   return valueToJson(field, value, style);
 }
@@ -73,5 +91,7 @@ function valueToJson(field: FieldSchema, value: unknown, style: Style): string {
     const name = field.kind === 'enum' ? ENUM_NAMES.get(field.type ?? '')?.get(value) : undefined;
     return name === undefined ? String(value) : `"${name}"`;
   }
-  return typeof value === 'object' && value !== null ? writeMessage(field.type ?? '', value, style) : 'null';
+  return typeof value === 'object' && value !== null
+    ? writeMessage(field.type ?? '', value, style)
+    : 'null';
 }

@@ -88,7 +88,8 @@ type Status = Pick<ApiError, 'code' | 'message'>;
 export type GatewayRelease = '3.4' | '3.5' | '3.5 of Debian' | '3.6';
 
 /** Whether it is version 2 of grpc-gateway. */
-export const isGateway2 = (gateway: GatewayRelease): boolean => gateway === '3.5 of Debian' || gateway === '3.6';
+export const isGateway2 = (gateway: GatewayRelease): boolean =>
+  gateway === '3.5 of Debian' || gateway === '3.6';
 
 /** Body of a failed unary call. No newline at its end. */
 export function errorBody(error: Status, gateway: GatewayRelease): string {
@@ -147,7 +148,8 @@ export const statusTextOf = (status: number): string => STATUS_TEXTS[status] ?? 
 
 /** The line that ends a failed stream: `{"error":{…}}`. */
 export function streamErrorLine(error: Status, gateway: GatewayRelease): string {
-  if (isGateway2(gateway)) return `{"error":{"code":${error.code},"message":${goJsonString(error.message)}}}\n`;
+  if (isGateway2(gateway))
+    return `{"error":{"code":${error.code},"message":${goJsonString(error.message)}}}\n`;
   const status = gatewayStatus(error.code, gateway);
   return `{"error":{"grpc_code":${error.code},"http_code":${status},"message":${goJsonString(error.message)},"http_status":${goJsonString(statusTextOf(status))}}}\n`;
 }

@@ -4,7 +4,12 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { goJsonString, messageToJson } from '#etcd/api/json/encode.ts';
-import { errorBody, GATEWAY_ROUTES, gatewayMethod, streamErrorLine } from '#etcd/api/json/gateway.ts';
+import {
+  errorBody,
+  GATEWAY_ROUTES,
+  gatewayMethod,
+  streamErrorLine,
+} from '#etcd/api/json/gateway.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import { WatchResponse, TxnResponse, HashKVResponse, AlarmResponse } from '#etcd/api/gen/rpc.ts';
 import { KVService, METHODS } from '#etcd/api/rpc.ts';
@@ -30,7 +35,10 @@ describe('base64', () => {
     ['=', 0],
     ['Y===', 1],
   ])('%s is refused at byte %i, as Go refuses it', (text, at) => {
-    expect(fromBase64(text)).toEqual({ type: 'error', message: `illegal base64 data at input byte ${at}` });
+    expect(fromBase64(text)).toEqual({
+      type: 'error',
+      message: `illegal base64 data at input byte ${at}`,
+    });
   });
 });
 
@@ -92,7 +100,14 @@ describe('messages', () => {
     expect(snake).toEqual(camel);
     expect(snake).toMatchObject({
       type: 'ok',
-      message: { limit: 2n, sortOrder: 2, sortTarget: 3, keysOnly: true, serializable: false, key: utf8('a') },
+      message: {
+        limit: 2n,
+        sortOrder: 2,
+        sortTarget: 3,
+        keysOnly: true,
+        serializable: false,
+        key: utf8('a'),
+      },
     });
   });
   test('unions', () => {
@@ -104,7 +119,10 @@ describe('messages', () => {
     ).toMatchObject({
       message: {
         compare: [{ targetUnion: { type: 'version', value: 0n } }],
-        success: [{ request: { type: 'requestPut', value: { key: utf8('a') } } }, { request: undefined }],
+        success: [
+          { request: { type: 'requestPut', value: { key: utf8('a') } } },
+          { request: undefined },
+        ],
         failure: [],
       },
     });
@@ -123,15 +141,43 @@ describe('messages', () => {
     ['RangeRequest', '{"limit":""}', 'unexpected end of JSON input'],
     ['RangeRequest', '{"limit":"[5"}', 'unexpected end of JSON input'],
     ['RangeRequest', '{"limit":"5 6"}', "invalid character '6' after top-level value"],
-    ['RangeRequest', '{"limit":"\\u0035"}', "invalid character '\\\\' looking for beginning of value"],
+    [
+      'RangeRequest',
+      '{"limit":"\\u0035"}',
+      "invalid character '\\\\' looking for beginning of value",
+    ],
     ['RangeRequest', '{"limit":"5\\n"}', "invalid character '\\\\' after top-level value"],
-    ['RangeRequest', '{"limit":1.5}', 'json: cannot unmarshal number 1.5 into Go value of type int64'],
-    ['RangeRequest', '{"limit":9223372036854775808}', 'json: cannot unmarshal number 9223372036854775808 into Go value of type int64'],
+    [
+      'RangeRequest',
+      '{"limit":1.5}',
+      'json: cannot unmarshal number 1.5 into Go value of type int64',
+    ],
+    [
+      'RangeRequest',
+      '{"limit":9223372036854775808}',
+      'json: cannot unmarshal number 9223372036854775808 into Go value of type int64',
+    ],
     ['RangeRequest', '{"key":1}', 'json: cannot unmarshal number into Go value of type []uint8'],
-    ['RangeRequest', '{"serializable":"true"}', 'json: cannot unmarshal string into Go value of type bool'],
-    ['RangeRequest', '[]', 'json: cannot unmarshal array into Go value of type map[string]json.RawMessage'],
-    ['RangeRequest', '{"sort_order":"SIDEWAYS"}', 'unknown value "SIDEWAYS" for enum etcdserverpb.RangeRequest_SortOrder'],
-    ['TxnRequest', '{"compare":{}}', 'json: cannot unmarshal object into Go value of type []json.RawMessage'],
+    [
+      'RangeRequest',
+      '{"serializable":"true"}',
+      'json: cannot unmarshal string into Go value of type bool',
+    ],
+    [
+      'RangeRequest',
+      '[]',
+      'json: cannot unmarshal array into Go value of type map[string]json.RawMessage',
+    ],
+    [
+      'RangeRequest',
+      '{"sort_order":"SIDEWAYS"}',
+      'unknown value "SIDEWAYS" for enum etcdserverpb.RangeRequest_SortOrder',
+    ],
+    [
+      'TxnRequest',
+      '{"compare":{}}',
+      'json: cannot unmarshal object into Go value of type []json.RawMessage',
+    ],
     ['AlarmRequest', '{"alarm":"X"}', 'unknown value "X" for enum etcdserverpb.AlarmType'],
   ])('%s %s is refused: %s', (type, text, message) => {
     expect(error(type, text)).toBe(message);
@@ -143,7 +189,13 @@ describe('messages', () => {
       succeeded: true,
       responses: [
         {
-          response: { type: 'responsePut', value: { header: { ...header, clusterId: 0n, memberId: 0n, raftTerm: 0n }, prevKv: undefined } },
+          response: {
+            type: 'responsePut',
+            value: {
+              header: { ...header, clusterId: 0n, memberId: 0n, raftTerm: 0n },
+              prevKv: undefined,
+            },
+          },
         },
       ],
     });
@@ -155,7 +207,14 @@ describe('messages', () => {
       events: [
         {
           type: 1,
-          kv: { key: utf8('foo'), createRevision: 0n, modRevision: 4n, version: 0n, value: utf8(''), lease: 0n },
+          kv: {
+            key: utf8('foo'),
+            createRevision: 0n,
+            modRevision: 4n,
+            version: 0n,
+            value: utf8(''),
+            lease: 0n,
+          },
           prevKv: undefined,
         },
       ],
@@ -163,15 +222,23 @@ describe('messages', () => {
     expect(messageToJson('etcdserverpb.WatchResponse', watch)).toBe(
       '{"watch_id":"-1","events":[{"type":"DELETE","kv":{"key":"Zm9v","mod_revision":"4"}}]}',
     );
-    expect(messageToJson('etcdserverpb.HashKVResponse', HashKVResponse.create({ hash: 4000000000, compactRevision: -1n }))).toBe(
-      '{"hash":4000000000,"compact_revision":"-1"}',
-    );
-    expect(messageToJson('etcdserverpb.AlarmResponse', AlarmResponse.create({ alarms: [{ memberID: 7n, alarm: 1 }] }))).toBe(
-      '{"alarms":[{"memberID":"7","alarm":"NOSPACE"}]}',
-    );
+    expect(
+      messageToJson(
+        'etcdserverpb.HashKVResponse',
+        HashKVResponse.create({ hash: 4000000000, compactRevision: -1n }),
+      ),
+    ).toBe('{"hash":4000000000,"compact_revision":"-1"}');
+    expect(
+      messageToJson(
+        'etcdserverpb.AlarmResponse',
+        AlarmResponse.create({ alarms: [{ memberID: 7n, alarm: 1 }] }),
+      ),
+    ).toBe('{"alarms":[{"memberID":"7","alarm":"NOSPACE"}]}');
   });
   test('strings are escaped as Go escapes them', () => {
-    expect(goJsonString('a<b>&"\\\u2028\b\\b')).toBe('"a\\u003cb\\u003e\\u0026\\"\\\\\\u2028\\u0008\\\\b"');
+    expect(goJsonString('a<b>&"\\\u2028\b\\b')).toBe(
+      '"a\\u003cb\\u003e\\u0026\\"\\\\\\u2028\\u0008\\\\b"',
+    );
   });
 });
 

@@ -15,7 +15,9 @@ export type JsonNode =
   | { readonly type: 'null' };
 
 /** `EOF` for an empty text, `unexpected EOF` for one that breaks off. */
-export type ScanResult = { readonly type: 'ok'; readonly node: JsonNode } | { readonly type: 'error'; readonly message: string };
+export type ScanResult =
+  | { readonly type: 'ok'; readonly node: JsonNode }
+  | { readonly type: 'error'; readonly message: string };
 
 /** Go gives up at 10,000; here the stack of a worker is the measure. */
 const DEPTH_MAX = 1000;
@@ -38,7 +40,9 @@ export function scanJson(text: string): ScanResult {
 /** Reads all values of a text, one after another, with or without blanks between them. */
 export function scanJsonTexts(
   text: string,
-): { readonly type: 'ok'; readonly nodes: readonly JsonNode[] } | Extract<ScanResult, { readonly type: 'error' }> {
+):
+  | { readonly type: 'ok'; readonly nodes: readonly JsonNode[] }
+  | Extract<ScanResult, { readonly type: 'error' }> {
   const scanner = new Scanner(text);
   const nodes: JsonNode[] = [];
   try {
@@ -60,7 +64,10 @@ export function scanWholeJson(text: string): ScanResult {
     return { type: 'ok', node };
   } catch (error) {
     if (!(error instanceof ScanError)) throw error;
-    return { type: 'error', message: error.message === 'unexpected EOF' ? 'unexpected end of JSON input' : error.message };
+    return {
+      type: 'error',
+      message: error.message === 'unexpected EOF' ? 'unexpected end of JSON input' : error.message,
+    };
   }
 }
 
@@ -79,12 +86,22 @@ function quoteByte(ch: string): string {
   if (ch === "'") return "'\\''";
   if (ch === '"') return "'\"'";
   const code = utf8(ch)[0] ?? 0;
-  if (code < 0x20 || code === 0x7f) return `'${CONTROL_NAMES[ch] ?? `\\x${code.toString(16).padStart(2, '0')}`}'`;
+  if (code < 0x20 || code === 0x7f)
+    return `'${CONTROL_NAMES[ch] ?? `\\x${code.toString(16).padStart(2, '0')}`}'`;
   // The first byte of a longer character is one of C2 to F4, and those are letters.
   return `'${ch === '\\' ? '\\\\' : String.fromCharCode(code)}'`;
 }
 
-const ESCAPES: Readonly<Record<string, string>> = { '"': '"', '\\': '\\', '/': '/', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+};
 
 class Scanner {
   readonly #text: string;
@@ -100,7 +117,11 @@ class Scanner {
 
   fail(context: string): never {
     const ch = this.#text[this.#at];
-    throw new ScanError(ch === undefined ? 'unexpected EOF' : `invalid character ${quoteByte(this.#whole())} ${context}`);
+    throw new ScanError(
+      ch === undefined
+        ? 'unexpected EOF'
+        : `invalid character ${quoteByte(this.#whole())} ${context}`,
+    );
   }
 
   /** The character here, with both its halves. */
@@ -133,7 +154,11 @@ class Scanner {
   #literal(word: string, node: JsonNode): JsonNode {
     for (const [i, ch] of [...word].entries()) {
       if (this.#text[this.#at] !== ch)
-        this.fail(i === 0 ? 'looking for beginning of value' : `in literal ${word} (expecting ${quoteByte(ch)})`);
+        this.fail(
+          i === 0
+            ? 'looking for beginning of value'
+            : `in literal ${word} (expecting ${quoteByte(ch)})`,
+        );
       this.#at++;
     }
     return node;

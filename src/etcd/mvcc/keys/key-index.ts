@@ -48,7 +48,8 @@ export class KeyIndex {
     const last = history.revisions.at(-1);
     assert(
       last === undefined || isEarlier(last, change),
-      () => `key index: change ${change.modRevision}.${change.sub} after ${last?.modRevision}.${last?.sub}`,
+      () =>
+        `key index: change ${change.modRevision}.${change.sub} after ${last?.modRevision}.${last?.sub}`,
     );
     history.revisions.push(change);
   }
@@ -74,7 +75,9 @@ export class KeyIndex {
     this.#order();
     const high = range.end === '' ? this.#ordered.maxKey() : range.end;
     if (high === undefined || high < range.start) return;
-    this.#ordered.forRange(range.start, high, range.end === '', (_, history) => (visit(history) === false ? { break: 0 } : undefined));
+    this.#ordered.forRange(range.start, high, range.end === '', (_, history) =>
+      visit(history) === false ? { break: 0 } : undefined,
+    );
   }
 
   /**
@@ -85,21 +88,30 @@ export class KeyIndex {
    * @param changes in order, at or below `revision`
    * @param keepTombstoneAtRevision etcd 3.5.16 keeps a tombstone of exactly the compacted revision, 3.4.23 does not
    */
-  compact(changes: readonly StoredRevision[], revision: number, keepTombstoneAtRevision: boolean): ReadonlySet<StoredRevision> {
+  compact(
+    changes: readonly StoredRevision[],
+    revision: number,
+    keepTombstoneAtRevision: boolean,
+  ): ReadonlySet<StoredRevision> {
     const gone = new Set<StoredRevision>();
     const touched = new Set<KeyHistory>();
     this.#order();
     for (const change of changes) {
       const history = this.#byKey.get(bytesToKey(change.key));
       const newest = history?.revisions[countUpTo(history.revisions, revision) - 1];
-      if (newest === change && (!change.tombstone || (keepTombstoneAtRevision && change.modRevision === revision))) continue;
+      if (
+        newest === change &&
+        (!change.tombstone || (keepTombstoneAtRevision && change.modRevision === revision))
+      )
+        continue;
       gone.add(change);
       if (history !== undefined) touched.add(history);
     }
     for (const history of touched) {
       const all = history.revisions;
       let first = 0;
-      for (let change = all[0]; change !== undefined && gone.has(change); change = all[first]) first++;
+      for (let change = all[0]; change !== undefined && gone.has(change); change = all[first])
+        first++;
       if (first < all.length) history.revisions = all.slice(first);
       else {
         this.#byKey.delete(history.key);
@@ -126,6 +138,7 @@ function countUpTo(revisions: readonly StoredRevision[], revision: number): numb
 export function keyAt(history: KeyHistory, revision: number): StoredRevision | undefined {
   const all = history.revisions;
   let found = all[all.length - 1];
-  if (found !== undefined && found.modRevision > revision) found = all[countUpTo(all, revision) - 1];
+  if (found !== undefined && found.modRevision > revision)
+    found = all[countUpTo(all, revision) - 1];
   return found === undefined || found.tombstone ? undefined : found;
 }

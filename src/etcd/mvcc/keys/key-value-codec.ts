@@ -71,7 +71,8 @@ function revisionBytes(main: number, sub: number): Bytes {
 }
 
 /** A revision as 17 bytes: main and sub big-endian around `_`. */
-export const encodeRevision = (main: number, sub: number): Bytes => revisionBytes(main, sub).slice();
+export const encodeRevision = (main: number, sub: number): Bytes =>
+  revisionBytes(main, sub).slice();
 
 function writeBackendKey(w: Writer, change: StoredRevision): void {
   w.raw(revisionBytes(change.modRevision, change.sub));
@@ -79,7 +80,8 @@ function writeBackendKey(w: Writer, change: StoredRevision): void {
 }
 
 /** The backend key of a change: its revision, and a `t` behind that of a tombstone. */
-export const encodeBackendKey = (change: StoredRevision): Bytes => encodeWith(writeBackendKey, change);
+export const encodeBackendKey = (change: StoredRevision): Bytes =>
+  encodeWith(writeBackendKey, change);
 
 /** Makes `w` hold just what hashes count of a change: its backend key, then its stored form. */
 export function setPair(w: Writer, change: StoredRevision): void {

@@ -20,14 +20,18 @@ export interface OrderedMap<V> {
   maxKey(): string | undefined;
 }
 
-type Constructor = new <V>(entries: undefined, compare: (a: string, b: string) => number) => OrderedMap<V>;
+type Constructor = new <V>(
+  entries: undefined,
+  compare: (a: string, b: string) => number,
+) => OrderedMap<V>;
 
 /**
  * The library is CommonJS: its default export is the module itself for Node and some bundlers, the class for others.
  */
 function resolveConstructor(): Constructor {
   const found: unknown = BTreeModule;
-  if (typeof found === 'object' && found !== null && 'default' in found) return found.default as Constructor; // the class, per the above
+  if (typeof found === 'object' && found !== null && 'default' in found)
+    return found.default as Constructor; // the class, per the above
   return found as Constructor; // likewise
 }
 

@@ -28,7 +28,8 @@ export class RevisionLog {
     const last = chunk?.[chunk.length - 1];
     assert(
       last === undefined || isEarlier(last, change),
-      () => `revision log: ${change.modRevision}.${change.sub} after ${last?.modRevision}.${last?.sub}`,
+      () =>
+        `revision log: ${change.modRevision}.${change.sub} after ${last?.modRevision}.${last?.sub}`,
     );
     if (chunk === undefined || chunk.length >= CHUNK) this.#chunks.push([change]);
     else chunk.push(change);
@@ -39,7 +40,8 @@ export class RevisionLog {
   between(from: number, to: number): readonly StoredRevision[] {
     const first = this.#place(from);
     const last = this.#place(to + 1);
-    if (first.chunk === last.chunk) return this.#chunks[first.chunk]?.slice(first.offset, last.offset) ?? [];
+    if (first.chunk === last.chunk)
+      return this.#chunks[first.chunk]?.slice(first.offset, last.offset) ?? [];
     return [
       ...(this.#chunks[first.chunk]?.slice(first.offset) ?? []),
       ...this.#chunks.slice(first.chunk + 1, last.chunk).flat(),
@@ -84,10 +86,20 @@ export class RevisionLog {
 
   /** Where the first change of main revision `main` or later is, or would be. */
   #place(main: number): { readonly chunk: number; readonly offset: number } {
-    const chunk = countWhile(this.#chunks.length, (i) => assertDefined(this.#chunks[i]?.[0], 'first of a chunk').modRevision < main) - 1;
+    const chunk =
+      countWhile(
+        this.#chunks.length,
+        (i) => assertDefined(this.#chunks[i]?.[0], 'first of a chunk').modRevision < main,
+      ) - 1;
     const changes = this.#chunks[chunk];
     if (changes === undefined) return { chunk: 0, offset: 0 };
-    return { chunk, offset: countWhile(changes.length, (i) => assertDefined(changes[i], 'change').modRevision < main) };
+    return {
+      chunk,
+      offset: countWhile(
+        changes.length,
+        (i) => assertDefined(changes[i], 'change').modRevision < main,
+      ),
+    };
   }
 }
 

@@ -38,7 +38,8 @@ export class Model {
     const next = this.revision + 1;
     const before = this.changes.length;
     for (const op of ops) {
-      if (op.type === 'put') this.changes.push({ revision: next, key: op.key, value: op.value, lease: op.lease });
+      if (op.type === 'put')
+        this.changes.push({ revision: next, key: op.key, value: op.value, lease: op.lease });
       else {
         for (const kv of this.at(next, op.key, op.rangeEnd))
           this.changes.push({ revision: next, key: kv.key, value: undefined, lease: 0n });
@@ -71,11 +72,19 @@ export class Model {
   }
 
   /** What a watcher of an interval hears of from a revision on. */
-  events(from: number, key: Bytes, rangeEnd: Bytes): readonly { readonly type: string; readonly key: string; readonly revision: number }[] {
+  events(
+    from: number,
+    key: Bytes,
+    rangeEnd: Bytes,
+  ): readonly { readonly type: string; readonly key: string; readonly revision: number }[] {
     const range = keyRange(key, rangeEnd);
     return this.changes
       .filter((c) => c.revision >= from && isInRange(bytesToKey(c.key), range))
-      .map((c) => ({ type: c.value === undefined ? 'delete' : 'put', key: bytesToKey(c.key), revision: c.revision }));
+      .map((c) => ({
+        type: c.value === undefined ? 'delete' : 'put',
+        key: bytesToKey(c.key),
+        revision: c.revision,
+      }));
   }
 
   /** Which key hung on which lease, as the lessor should know it. */

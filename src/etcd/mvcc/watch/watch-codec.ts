@@ -92,7 +92,12 @@ function writeWatcher(w: Writer, t: Watcher): void {
   else if (end === '') w.u8(END.open);
   else w.u8(END.key).bytes(keyToBytes(end));
   w.f64(t.startRevision).f64(t.minRevision).u8(STATES.indexOf(t.state));
-  w.u8((t.noPut ? FLAG.noPut : 0) | (t.noDelete ? FLAG.noDelete : 0) | (t.prevKv ? FLAG.prevKv : 0) | (t.restored ? FLAG.restored : 0));
+  w.u8(
+    (t.noPut ? FLAG.noPut : 0) |
+      (t.noDelete ? FLAG.noDelete : 0) |
+      (t.prevKv ? FLAG.prevKv : 0) |
+      (t.restored ? FLAG.restored : 0),
+  );
 }
 
 function readWatcher(r: Reader, stream: number): Watcher {
@@ -142,7 +147,8 @@ function readOrder(r: Reader, state: WatchState): Watcher[] {
     const stream = r.varint();
     const id = r.f64();
     const watcher = state.streams.get(stream)?.watchers.get(id);
-    if (watcher === undefined) throw new DecodeError(`watches: no watcher ${id} on stream ${stream}`);
+    if (watcher === undefined)
+      throw new DecodeError(`watches: no watcher ${id} on stream ${stream}`);
     found.push(watcher);
   }
   return found;

@@ -11,19 +11,44 @@ import { decodeStore, encodeStore } from '#etcd/mvcc/store-codec.ts';
 import { Model } from '#etcd/mvcc/testing/model.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
-import { REVISIONS_PER_BATCH_MAX, STREAM_BUFFER_MAX, WATCHERS_PER_SYNC_MAX } from '#etcd/mvcc/watch/watcher.ts';
+import {
+  REVISIONS_PER_BATCH_MAX,
+  STREAM_BUFFER_MAX,
+  WATCHERS_PER_SYNC_MAX,
+} from '#etcd/mvcc/watch/watcher.ts';
 
 const KEYS: readonly Bytes[] = [utf8('a'), utf8('b'), utf8('c')];
 const key = fc.constantFrom(...KEYS);
 const rangeEnd = fc.constantFrom(EMPTY_BYTES, Uint8Array.of(0), utf8('c'), utf8('z'));
 const action = fc.oneof(
-  { weight: 8, arbitrary: fc.record({ type: fc.constant('put' as const), key, times: fc.integer({ min: 1, max: 40 }) }) },
+  {
+    weight: 8,
+    arbitrary: fc.record({
+      type: fc.constant('put' as const),
+      key,
+      times: fc.integer({ min: 1, max: 40 }),
+    }),
+  },
   { weight: 2, arbitrary: fc.record({ type: fc.constant('delete' as const), key, rangeEnd }) },
   {
     weight: 3,
-    arbitrary: fc.record({ type: fc.constant('watch' as const), stream: fc.nat(1), key, rangeEnd, from: fc.nat(20), prevKv: fc.boolean() }),
+    arbitrary: fc.record({
+      type: fc.constant('watch' as const),
+      stream: fc.nat(1),
+      key,
+      rangeEnd,
+      from: fc.nat(20),
+      prevKv: fc.boolean(),
+    }),
   },
-  { weight: 3, arbitrary: fc.record({ type: fc.constant('drain' as const), stream: fc.nat(1), max: fc.integer({ min: 1, max: 50 }) }) },
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      type: fc.constant('drain' as const),
+      stream: fc.nat(1),
+      max: fc.integer({ min: 1, max: 50 }),
+    }),
+  },
   { weight: 3, arbitrary: fc.constant({ type: 'sync' as const }) },
   { weight: 2, arbitrary: fc.constant({ type: 'victims' as const }) },
   { weight: 2, arbitrary: fc.record({ type: fc.constant('compact' as const), back: fc.nat(10) }) },
@@ -70,13 +95,24 @@ class Bench {
 
   restore(): void {
     const before = encodeWatches(this.store);
-    this.store = new WatchableStore({ profile: '3.5' }, decodeStore(encodeStore(this.store)), decodeWatches(before));
+    this.store = new WatchableStore(
+      { profile: '3.5' },
+      decodeStore(encodeStore(this.store)),
+      decodeWatches(before),
+    );
     expect(encodeWatches(this.store)).toEqual(before);
   }
 
   /** Lets everybody catch up. */
   settle(): void {
-    for (let i = 0; i < 1000 && (this.store.needsSync || this.store.hasVictims || this.store.streamsWithResponses().length > 0); i++) {
+    for (
+      let i = 0;
+      i < 1000 &&
+      (this.store.needsSync ||
+        this.store.hasVictims ||
+        this.store.streamsWithResponses().length > 0);
+      i++
+    ) {
       for (const stream of [1, 2]) this.drain(stream, STREAM_BUFFER_MAX);
       this.store.serveVictims();
       this.store.syncWatchers();
@@ -105,10 +141,18 @@ test('every watcher hears exactly the events of its range from its start on', ()
           bench.model.apply([{ type: 'delete', key: a.key, rangeEnd: a.rangeEnd }]);
         } else if (a.type === 'watch') {
           const from = a.from === 0 ? 0 : Math.max(1, bench.model.revision - a.from + 4);
-          const made = bench.store.stream(a.stream + 1).watch({ key: a.key, rangeEnd: a.rangeEnd, startRevision: from, prevKv: a.prevKv });
+          const made = bench.store
+            .stream(a.stream + 1)
+            .watch({ key: a.key, rangeEnd: a.rangeEnd, startRevision: from, prevKv: a.prevKv });
           if (made.type === 'created') {
             const start = from === 0 ? bench.model.revision + 1 : from;
-            bench.told.set(`${a.stream + 1}/${made.watchId}`, { from: start, key: a.key, rangeEnd: a.rangeEnd, heard: [], endedBy: 0 });
+            bench.told.set(`${a.stream + 1}/${made.watchId}`, {
+              from: start,
+              key: a.key,
+              rangeEnd: a.rangeEnd,
+              heard: [],
+              endedBy: 0,
+            });
           } else expect(made.type).toBe('empty-watcher-range');
         } else if (a.type === 'drain') bench.drain(a.stream + 1, a.max);
         else if (a.type === 'sync') bench.store.syncWatchers();
@@ -128,7 +172,13 @@ describe('limits', () => {
     const bench = new Bench();
     const made = bench.store.stream(1).watch({ key: utf8('a') });
     expect(made).toMatchObject({ type: 'created', watchId: 0 });
-    bench.told.set('1/0', { from: 2, key: utf8('a'), rangeEnd: EMPTY_BYTES, heard: [], endedBy: 0 });
+    bench.told.set('1/0', {
+      from: 2,
+      key: utf8('a'),
+      rangeEnd: EMPTY_BYTES,
+      heard: [],
+      endedBy: 0,
+    });
     for (let i = 0; i < STREAM_BUFFER_MAX + 50; i++) bench.put(utf8('a'));
     expect(bench.store.stream(1).buffered).toBe(STREAM_BUFFER_MAX);
     expect(bench.store.watcherCounts).toEqual({ synced: 0, unsynced: 0, victims: 1 });
@@ -153,7 +203,8 @@ describe('limits', () => {
   test('a pass serves a limited number of watchers, the next pass the rest', () => {
     const bench = new Bench();
     bench.put(utf8('a'));
-    for (let i = 0; i < WATCHERS_PER_SYNC_MAX + 3; i++) bench.store.stream(1).watch({ key: utf8('b'), startRevision: 1 });
+    for (let i = 0; i < WATCHERS_PER_SYNC_MAX + 3; i++)
+      bench.store.stream(1).watch({ key: utf8('b'), startRevision: 1 });
     bench.store.syncWatchers();
     expect(bench.store.watcherCounts.unsynced).toBe(3);
     bench.store.syncWatchers();
@@ -176,9 +227,16 @@ describe('answers', () => {
 
   test('a reversed range, a taken id and an unknown one are refused in etcd words', () => {
     const stream = new WatchableStore({ profile: '3.5' }).openStream();
-    expect(stream.watch({ key: utf8('b'), rangeEnd: utf8('a') })).toMatchObject({ message: 'mvcc: watcher range is empty' });
-    expect(stream.watch({ key: utf8('b'), watchId: 7 })).toMatchObject({ type: 'created', watchId: 7 });
-    expect(stream.watch({ key: utf8('b'), watchId: 7 })).toMatchObject({ message: 'mvcc: duplicate watch ID provided on the WatchStream' });
+    expect(stream.watch({ key: utf8('b'), rangeEnd: utf8('a') })).toMatchObject({
+      message: 'mvcc: watcher range is empty',
+    });
+    expect(stream.watch({ key: utf8('b'), watchId: 7 })).toMatchObject({
+      type: 'created',
+      watchId: 7,
+    });
+    expect(stream.watch({ key: utf8('b'), watchId: 7 })).toMatchObject({
+      message: 'mvcc: duplicate watch ID provided on the WatchStream',
+    });
     expect(stream.cancel(8)).toMatchObject({ message: 'mvcc: watcher does not exist' });
     expect(stream.cancel(7)).toBeUndefined();
   });
@@ -191,7 +249,12 @@ describe('answers', () => {
     expect(stream.drain()).toEqual([]);
     store.deleteRange(utf8('a'));
     expect(stream.drain()).toMatchObject([
-      { revision: 3, events: [{ type: 'delete', kv: { modRevision: 3, createRevision: 0 }, prevKv: { modRevision: 2 } }] },
+      {
+        revision: 3,
+        events: [
+          { type: 'delete', kv: { modRevision: 3, createRevision: 0 }, prevKv: { modRevision: 2 } },
+        ],
+      },
     ]);
   });
 
@@ -223,7 +286,9 @@ describe('answers', () => {
     leader.put(utf8('a'), utf8('2'));
     follower.replaceState(decodeStore(encodeStore(leader)));
     follower.syncWatchers();
-    expect(stream.drain()).toMatchObject([{ revision: 3, events: [{ type: 'put', kv: { modRevision: 3 } }] }]);
+    expect(stream.drain()).toMatchObject([
+      { revision: 3, events: [{ type: 'put', kv: { modRevision: 3 } }] },
+    ]);
     follower.put(utf8('a'), utf8('3'));
     expect(stream.drain()).toMatchObject([{ revision: 4 }]);
   });

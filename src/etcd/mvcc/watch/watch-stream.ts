@@ -4,11 +4,21 @@ import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { revision as revisionOf, type Revision } from '#base/brand.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import { DUPLICATE_WATCH_ID, EMPTY_WATCHER_RANGE, WATCHER_NOT_EXIST, type MvccError } from '#etcd/mvcc/errors.ts';
+import {
+  DUPLICATE_WATCH_ID,
+  EMPTY_WATCHER_RANGE,
+  WATCHER_NOT_EXIST,
+  type MvccError,
+} from '#etcd/mvcc/errors.ts';
 import type { StoredRevision, WatchEvent } from '#etcd/mvcc/keys/record.ts';
 import type { MvccStore } from '#etcd/mvcc/store.ts';
 import { displace, place, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
-import { STREAM_BUFFER_MAX, type StreamState, type Watcher, type WatchResponse } from '#etcd/mvcc/watch/watcher.ts';
+import {
+  STREAM_BUFFER_MAX,
+  type StreamState,
+  type Watcher,
+  type WatchResponse,
+} from '#etcd/mvcc/watch/watcher.ts';
 
 export interface WatchRequest {
   readonly key: Bytes;
@@ -65,7 +75,8 @@ export class WatchStream {
   /** Makes a watcher. Refuses an interval that is none and an id in use. */
   watch(request: WatchRequest): WatchCreated | MvccError {
     const range = keyRange(request.key, request.rangeEnd);
-    if (range.end !== undefined && range.end !== '' && range.start >= range.end) return EMPTY_WATCHER_RANGE;
+    if (range.end !== undefined && range.end !== '' && range.start >= range.end)
+      return EMPTY_WATCHER_RANGE;
     const id = this.#chooseId(request.watchId ?? 0);
     if (id === undefined) return DUPLICATE_WATCH_ID;
     const start = request.startRevision ?? 0;
@@ -151,17 +162,21 @@ export class WatchStream {
 
   #progress(watchers: readonly Watcher[], watchId: number, waitsForStart: boolean): boolean {
     const revision = this.#store.currentRevision;
-    for (const watcher of watchers) if (watcher.state !== 'synced' || (waitsForStart && revision < watcher.startRevision)) return false;
+    for (const watcher of watchers)
+      if (watcher.state !== 'synced' || (waitsForStart && revision < watcher.startRevision))
+        return false;
     if (watchers.length === 0) return true;
     const { buffer } = this.#stream;
-    if (buffer.length < STREAM_BUFFER_MAX) buffer.push({ watchId, changes: [], revision, compactRevision: 0 });
+    if (buffer.length < STREAM_BUFFER_MAX)
+      buffer.push({ watchId, changes: [], revision, compactRevision: 0 });
     return true;
   }
 
   #event(change: StoredRevision, withPrevious: boolean): WatchEvent {
     const type = change.tombstone ? 'delete' : 'put';
     const isCreation = !change.tombstone && change.createRevision === change.modRevision;
-    const prevKv = withPrevious && !isCreation ? this.#store.get(change.key, change.modRevision - 1) : undefined;
+    const prevKv =
+      withPrevious && !isCreation ? this.#store.get(change.key, change.modRevision - 1) : undefined;
     return prevKv === undefined ? { type, kv: change } : { type, kv: change, prevKv };
   }
 }

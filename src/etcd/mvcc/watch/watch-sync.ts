@@ -62,7 +62,11 @@ export function displace(state: WatchState, watcher: Watcher): void {
 }
 
 /** Tells the synced watchers of the changes of one revision. */
-export function notify(state: WatchState, revision: number, changes: readonly StoredRevision[]): void {
+export function notify(
+  state: WatchState,
+  revision: number,
+  changes: readonly StoredRevision[],
+): void {
   if (state.synced.size === 0) return;
   for (const [watcher, batch] of batchesFor(state.synced, changes)) {
     assert(batch.revisions === 1, () => `notify: ${batch.revisions} revisions in one batch`);
@@ -78,13 +82,17 @@ function makeVictim(state: WatchState, watcher: Watcher, batch: EventBatch): voi
   state.victims.set(watcher, batch);
 }
 
-function batchesFor(watchers: WatcherIndex, changes: readonly StoredRevision[]): Map<Watcher, EventBatch> {
+function batchesFor(
+  watchers: WatcherIndex,
+  changes: readonly StoredRevision[],
+): Map<Watcher, EventBatch> {
   const batches = new Map<Watcher, EventBatch>();
   for (const change of changes) {
     watchers.visit(bytesToKey(change.key), (watcher) => {
       if (change.modRevision < watcher.minRevision) return;
       let batch = batches.get(watcher);
-      if (batch === undefined) batches.set(watcher, (batch = { changes: [], revisions: 0, moreRevision: 0 }));
+      if (batch === undefined)
+        batches.set(watcher, (batch = { changes: [], revisions: 0, moreRevision: 0 }));
       addToBatch(batch, change);
     });
   }
@@ -100,7 +108,8 @@ export function syncWatchers(state: WatchState, history: WatchHistory): void {
   for (const watcher of chosen.all()) from = Math.min(from, watcher.minRevision);
   // One from before the beginning finds nothing, and neither do those of its pass: 3.4 asks its backend for an interval
   // that is none.
-  const changes = from <= currentRevision && from >= 0 ? history.changesBetween(from, currentRevision) : [];
+  const changes =
+    from <= currentRevision && from >= 0 ? history.changesBetween(from, currentRevision) : [];
   const batches = batchesFor(chosen, changes);
   for (const watcher of chosen.all()) {
     watcher.minRevision = Math.max(currentRevision + 1, watcher.minRevision);
@@ -111,7 +120,8 @@ export function syncWatchers(state: WatchState, history: WatchHistory): void {
       continue;
     }
     if (batch.moreRevision !== 0) watcher.minRevision = batch.moreRevision;
-    if (!sendTo(streamOf(state, watcher), watcher, batch.changes, currentRevision)) makeVictim(state, watcher, batch);
+    if (!sendTo(streamOf(state, watcher), watcher, batch.changes, currentRevision))
+      makeVictim(state, watcher, batch);
     // With more to come it goes to the end of the line, so that no watcher starves behind 512 slow ones (etcd chooses
     // at random).
     else place(state, watcher, batch.moreRevision === 0 ? 'synced' : 'unsynced');
@@ -148,7 +158,8 @@ function choose(state: WatchState, currentRevision: number, compactRevision: num
 /** Tries to hand over what did not fit before; etcd tries every 10 ms. */
 export function serveVictims(state: WatchState, currentRevision: number): void {
   for (const [watcher, batch] of state.victims) {
-    if (!sendTo(streamOf(state, watcher), watcher, batch.changes, watcher.minRevision - 1)) continue;
+    if (!sendTo(streamOf(state, watcher), watcher, batch.changes, watcher.minRevision - 1))
+      continue;
     state.victims.delete(watcher);
     if (batch.moreRevision !== 0) watcher.minRevision = batch.moreRevision;
     place(state, watcher, watcher.minRevision <= currentRevision ? 'unsynced' : 'synced');

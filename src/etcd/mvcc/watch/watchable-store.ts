@@ -6,7 +6,15 @@
 
 import { MvccStore, type MvccOptions } from '#etcd/mvcc/store.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
-import { freshWatchState, notify, place, serveVictims, streamOf, syncWatchers, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
+import {
+  freshWatchState,
+  notify,
+  place,
+  serveVictims,
+  streamOf,
+  syncWatchers,
+  type WatchState,
+} from '#etcd/mvcc/watch/watch-sync.ts';
 import { streamHandle, WatchStream } from '#etcd/mvcc/watch/watch-stream.ts';
 import type { Committed, WriteTxn } from '#etcd/mvcc/write-txn.ts';
 import { STREAM_BUFFER_MAX, type StreamState, type Watcher } from '#etcd/mvcc/watch/watcher.ts';
@@ -22,14 +30,20 @@ export class WatchableStore extends MvccStore {
 
   override writeTxn(onEnd?: (committed: Committed) => void): WriteTxn {
     return super.writeTxn((committed) => {
-      if (committed.changes.length > 0) notify(this.#watches, committed.revision, committed.changes);
+      if (committed.changes.length > 0)
+        notify(this.#watches, committed.revision, committed.changes);
       onEnd?.(committed);
     });
   }
 
   /** Opens a client's stream. Its id counts from 1. */
   openStream(): WatchStream {
-    const stream: StreamState = { id: this.#watches.nextStream++, watchers: new Map(), buffer: [], nextWatchId: 0 };
+    const stream: StreamState = {
+      id: this.#watches.nextStream++,
+      watchers: new Map(),
+      buffer: [],
+      nextWatchId: 0,
+    };
     this.#watches.streams.set(stream.id, stream);
     return new WatchStream(this, this.#watches, stream);
   }
@@ -42,7 +56,8 @@ export class WatchableStore extends MvccStore {
   /** Ids of the streams that have something to drain, in the order of their opening. */
   streamsWithResponses(): readonly number[] {
     const ids: number[] = [];
-    for (const stream of this.#watches.streams.values()) if (stream.buffer.length > 0) ids.push(stream.id);
+    for (const stream of this.#watches.streams.values())
+      if (stream.buffer.length > 0) ids.push(stream.id);
     return ids;
   }
 
@@ -58,13 +73,16 @@ export class WatchableStore extends MvccStore {
 
   /** Whether a watcher whose last batch did not fit could be served now: its stream was drained meanwhile. */
   get victimsHaveRoom(): boolean {
-    for (const watcher of this.#watches.victims.keys()) if (streamOf(this.#watches, watcher).buffer.length < STREAM_BUFFER_MAX) return true;
+    for (const watcher of this.#watches.victims.keys())
+      if (streamOf(this.#watches, watcher).buffer.length < STREAM_BUFFER_MAX) return true;
     return false;
   }
 
   /** Watchers still reading history whose stream is full. */
   unsyncedWithoutRoom(): readonly Watcher[] {
-    return [...this.#watches.unsynced].filter((watcher) => streamOf(this.#watches, watcher).buffer.length >= STREAM_BUFFER_MAX);
+    return [...this.#watches.unsynced].filter(
+      (watcher) => streamOf(this.#watches, watcher).buffer.length >= STREAM_BUFFER_MAX,
+    );
   }
 
   /** Open streams. */
@@ -73,8 +91,16 @@ export class WatchableStore extends MvccStore {
   }
 
   /** Numbers of watchers in each state, for metrics and drawings. */
-  get watcherCounts(): { readonly synced: number; readonly unsynced: number; readonly victims: number } {
-    return { synced: this.#watches.synced.size, unsynced: this.#watches.unsynced.size, victims: this.#watches.victims.size };
+  get watcherCounts(): {
+    readonly synced: number;
+    readonly unsynced: number;
+    readonly victims: number;
+  } {
+    return {
+      synced: this.#watches.synced.size,
+      unsynced: this.#watches.unsynced.size,
+      victims: this.#watches.victims.size,
+    };
   }
 
   /** One pass over unsynced watchers; a snapshot may have left some waiting for revisions that are still to come. */

@@ -91,8 +91,16 @@ export function addToBatch(batch: EventBatch, change: StoredRevision): void {
  * left: nothing is sent.
  * @returns false if the buffer is full and nothing happened
  */
-export function sendTo(stream: StreamState, watcher: Watcher, changes: readonly StoredRevision[], revision: number): boolean {
-  const wanted = watcher.noPut || watcher.noDelete ? changes.filter((c) => !(c.tombstone ? watcher.noDelete : watcher.noPut)) : changes;
+export function sendTo(
+  stream: StreamState,
+  watcher: Watcher,
+  changes: readonly StoredRevision[],
+  revision: number,
+): boolean {
+  const wanted =
+    watcher.noPut || watcher.noDelete
+      ? changes.filter((c) => !(c.tombstone ? watcher.noDelete : watcher.noPut))
+      : changes;
   if (changes.length > 0 && wanted.length === 0) return true;
   if (stream.buffer.length >= STREAM_BUFFER_MAX) return false;
   stream.buffer.push({ watchId: watcher.id, changes: wanted, revision, compactRevision: 0 });

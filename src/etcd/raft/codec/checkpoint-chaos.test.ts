@@ -18,14 +18,21 @@ describe('a node restored from its checkpoint', () => {
   it.each<readonly [string, Partial<ChaosOptions>]>([
     ['plain', {}],
     ['with everything', { preVote: true, checkQuorum: true, reconfigure: true, nodes: 5 }],
-    ['asynchronous, with small windows', { asyncStorageWrites: true, maxInflightMessages: 2, maxSizePerMessage: 30 }],
+    [
+      'asynchronous, with small windows',
+      { asyncStorageWrites: true, maxInflightMessages: 2, maxSizePerMessage: 30 },
+    ],
     ['with leases', { checkQuorum: true, readOnly: 'lease-based' }],
   ])('behaves as the original would: %s', (_name, options) => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 100_000 }), fc.integer({ min: 1, max: 9 }), (seed, reloadEvery) => {
-        const run = { nodes: 3, steps: 400, ...options };
-        expect(fingerprint(seed, { ...run, reloadEvery })).toEqual(fingerprint(seed, run));
-      }),
+      fc.property(
+        fc.integer({ min: 1, max: 100_000 }),
+        fc.integer({ min: 1, max: 9 }),
+        (seed, reloadEvery) => {
+          const run = { nodes: 3, steps: 400, ...options };
+          expect(fingerprint(seed, { ...run, reloadEvery })).toEqual(fingerprint(seed, run));
+        },
+      ),
       { numRuns: 6 },
     );
   });

@@ -2,7 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
 import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
-import { entriesOf, TestNode, msgApp, msgAppResp, msgReject, msgSnap, msgVoteResp, snapshotAt } from '#etcd/raft/testing/build.ts';
+import {
+  entriesOf,
+  TestNode,
+  msgApp,
+  msgAppResp,
+  msgReject,
+  msgSnap,
+  msgVoteResp,
+  snapshotAt,
+} from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
 const CONFIG = { id: id(1), electionTicks: 10, heartbeatTicks: 1 };
@@ -43,7 +52,11 @@ describe('a node restored from its checkpoint', () => {
       return lone;
     },
     'a page of committed entries that is full': () => {
-      const lone = new TestNode({ log: [1, 1, 1], commit: 3, config: { asyncStorageWrites: true, maxCommittedSizePerReady: 1 } });
+      const lone = new TestNode({
+        log: [1, 1, 1],
+        commit: 3,
+        config: { asyncStorageWrites: true, maxCommittedSizePerReady: 1 },
+      });
       lone.node.ready();
       return lone;
     },
@@ -51,7 +64,10 @@ describe('a node restored from its checkpoint', () => {
       const lone = new TestNode({ voters: [1, 2, 3, 4, 5], log: [1], config: { preVote: true } });
       lone.node.campaign();
       lone.flush();
-      lone.step(msgVoteResp('MsgPreVoteResp', { from: 3, term: 1 }, true), msgVoteResp('MsgPreVoteResp', { from: 4, term: 2 }));
+      lone.step(
+        msgVoteResp('MsgPreVoteResp', { from: 3, term: 1 }, true),
+        msgVoteResp('MsgPreVoteResp', { from: 4, term: 2 }),
+      );
       return lone;
     },
     'a candidate whose requests have not left': () => {
@@ -61,9 +77,18 @@ describe('a node restored from its checkpoint', () => {
       return lone;
     },
     'a leader with a peer in each flow, in a joint configuration': () => {
-      const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, voters: [1, 2, 3, 4] }).lead();
+      const lone = new TestNode({
+        log: [1, 1],
+        commit: 2,
+        applied: 2,
+        voters: [1, 2, 3, 4],
+      }).lead();
       lone.step(msgAppResp({ from: 2, term: 2 }, 3), msgAppResp({ from: 3, term: 2 }, 3));
-      lone.storage.createSnapshot(lone.status.lastIndex, lone.storage.snapshot().confState, utf8('state'));
+      lone.storage.createSnapshot(
+        lone.status.lastIndex,
+        lone.storage.snapshot().confState,
+        utf8('state'),
+      );
       lone.storage.compact(lone.status.lastIndex);
       lone.step(msgReject({ from: 4, term: 2 }, 2, 0, 0)); // needs a snapshot
       lone.node.reportUnreachable(id(3));
@@ -71,17 +96,34 @@ describe('a node restored from its checkpoint', () => {
         { type: 'add-learner-node', nodeId: id(3) },
         { type: 'add-learner-node', nodeId: id(7) },
       ] as const;
-      lone.node.applyConfChange({ version: 2, transition: 'joint-implicit', changes, context: EMPTY_BYTES });
+      lone.node.applyConfChange({
+        version: 2,
+        transition: 'joint-implicit',
+        changes,
+        context: EMPTY_BYTES,
+      });
       for (const text of ['a', 'bc']) lone.node.propose(utf8(text));
       lone.node.tick();
       for (const text of ['r1', 'r2']) lone.node.readIndex(utf8(text));
-      lone.node.step({ type: 'MsgHeartbeatResp', from: id(2), to: id(1), term: lone.status.term, context: utf8('r2') });
+      lone.node.step({
+        type: 'MsgHeartbeatResp',
+        from: id(2),
+        to: id(1),
+        term: lone.status.term,
+        context: utf8('r2'),
+      });
       return lone;
     },
     'a leader with reads that wait for its first commit': () => {
       const lone = new TestNode({ log: [1] }).lead();
       lone.node.readIndex(utf8('r'));
-      lone.node.stepLocal({ type: 'MsgReadIndex', from: id(3), to: id(1), term: lone.status.term, context: utf8('s') });
+      lone.node.stepLocal({
+        type: 'MsgReadIndex',
+        from: id(3),
+        to: id(1),
+        term: lone.status.term,
+        context: utf8('s'),
+      });
       return lone;
     },
     'a read that was answered and not handed out': () => {
@@ -104,11 +146,22 @@ describe('a node restored from its checkpoint', () => {
       const reads = core.role.type === 'leader' ? core.role.reads.items() : [];
       const inflights =
         core.role.type === 'leader'
-          ? [...core.role.progress.values()].map(({ flow }) => (flow.type === 'replicate' ? flow.inflights.items() : flow))
+          ? [...core.role.progress.values()].map(({ flow }) =>
+              flow.type === 'replicate' ? flow.inflights.items() : flow,
+            )
           : [];
       const marked = { committed, applying, applied, applyingSize, applyingPaused };
       const pending = { snapshot, snapshotInProgress, entries, offset, offsetInProgress };
-      return { rest, marked, pending, reads, inflights, marks, stepsOnAdvance, drawn: settings.prng.save() };
+      return {
+        rest,
+        marked,
+        pending,
+        reads,
+        inflights,
+        marks,
+        stepsOnAdvance,
+        drawn: settings.prng.save(),
+      };
     };
     expect(partsOf(copy.node)).toEqual(partsOf(node));
     expect(copy.storage.state()).toEqual(storage.state());
@@ -116,14 +169,17 @@ describe('a node restored from its checkpoint', () => {
     expect(saveState(copy.node, copy.storage)).toEqual(bytes);
   });
 
-  it.each(Object.entries(STATES))('does not share its bytes, which may be used again: %s', (_what, make) => {
-    const { node, storage } = make();
-    const { asyncStorageWrites, maxCommittedSizePerReady } = node.state().core.settings;
-    const bytes = saveState(node, storage).slice();
-    const copy = restoreState(bytes, { ...CONFIG, asyncStorageWrites, maxCommittedSizePerReady });
-    bytes.fill(0);
-    expect(saveState(copy.node, copy.storage)).toEqual(saveState(node, storage));
-  });
+  it.each(Object.entries(STATES))(
+    'does not share its bytes, which may be used again: %s',
+    (_what, make) => {
+      const { node, storage } = make();
+      const { asyncStorageWrites, maxCommittedSizePerReady } = node.state().core.settings;
+      const bytes = saveState(node, storage).slice();
+      const copy = restoreState(bytes, { ...CONFIG, asyncStorageWrites, maxCommittedSizePerReady });
+      bytes.fill(0);
+      expect(saveState(copy.node, copy.storage)).toEqual(saveState(node, storage));
+    },
+  );
 
   it('still waits for advance if a Ready was out', () => {
     const { node, storage } = STATES['a node whose Ready is out']?.() ?? new TestNode();
@@ -136,7 +192,9 @@ describe('a node restored from its checkpoint', () => {
 
   it('is not saved with another storage', () => {
     const { node } = new TestNode();
-    expect(() => saveState(node, new TestNode().storage)).toThrow('a node is saved with the storage that it was started with');
+    expect(() => saveState(node, new TestNode().storage)).toThrow(
+      'a node is saved with the storage that it was started with',
+    );
   });
 
   it('does not come from other bytes', () => {
@@ -144,7 +202,11 @@ describe('a node restored from its checkpoint', () => {
     const bytes = saveState(node.node, node.storage);
     expect(() => restoreState(bytes.subarray(0, bytes.length - 1), CONFIG)).toThrow(DecodeError);
     expect(() => restoreState(Uint8Array.of(9), CONFIG)).toThrow('checkpoint format 9, expected 1');
-    expect(() => restoreState(bytes, { ...CONFIG, id: id(2) })).toThrow('checkpoint of node 1, expected 2');
-    expect(() => restoreState(Uint8Array.of(...bytes, 0), CONFIG)).toThrow('1 bytes after the checkpoint');
+    expect(() => restoreState(bytes, { ...CONFIG, id: id(2) })).toThrow(
+      'checkpoint of node 1, expected 2',
+    );
+    expect(() => restoreState(Uint8Array.of(...bytes, 0), CONFIG)).toThrow(
+      '1 bytes after the checkpoint',
+    );
   });
 });

@@ -9,7 +9,14 @@ import type { Bytes } from '#base/bytes.ts';
 import { BlockCodec, type BlockSource } from '#base/blocks.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { restorePrng } from '#base/prng.ts';
-import { coreFrom, type CandidateRole, type RaftState, type LeaderRole, type RaftSettings, type Role } from '#etcd/raft/core.ts';
+import {
+  coreFrom,
+  type CandidateRole,
+  type RaftState,
+  type LeaderRole,
+  type RaftSettings,
+  type Role,
+} from '#etcd/raft/core.ts';
 import { readConfiguration, writeConfiguration } from '#etcd/raft/codec/event-codec.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { Inflights, type InflightLimits } from '#etcd/raft/replication/inflights.ts';
@@ -27,11 +34,20 @@ const FORMAT = 1;
 /** With most entries in blocks beside it. */
 const FORMAT_BLOCKS = 2;
 /** An entry's data shares memory with the block that it came in. */
-const ENTRIES = new BlockCodec<Entry>(32, (entry) => entry.index, codec.writeEntry, codec.readEntryInPlace);
+const ENTRIES = new BlockCodec<Entry>(
+  32,
+  (entry) => entry.index,
+  codec.writeEntry,
+  codec.readEntryInPlace,
+);
 const ROLES: readonly RoleType[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const FLOWS: readonly Flow['type'][] = ['probe', 'replicate', 'snapshot'];
 
-function writeStorage(w: Writer, { hardState, snapshot, entries }: MemoryStorageState, blocks: Bytes[] | undefined): void {
+function writeStorage(
+  w: Writer,
+  { hardState, snapshot, entries }: MemoryStorageState,
+  blocks: Bytes[] | undefined,
+): void {
   codec.writeHardState(w, hardState);
   codec.writeSnapshot(w, snapshot);
   if (blocks === undefined) {
@@ -47,7 +63,10 @@ function writeStorage(w: Writer, { hardState, snapshot, entries }: MemoryStorage
 const readStorage = (r: Reader, blocks: BlockSource | undefined): MemoryStorageState => ({
   hardState: codec.readHardState(r),
   snapshot: codec.readSnapshot(r),
-  entries: [...(blocks?.take(r.varint()).flatMap((block) => ENTRIES.read(block)) ?? []), ...codec.readList(r, codec.readEntry)],
+  entries: [
+    ...(blocks?.take(r.varint()).flatMap((block) => ENTRIES.read(block)) ?? []),
+    ...codec.readList(r, codec.readEntry),
+  ],
 });
 
 function writeFlow(w: Writer, flow: Flow): void {
@@ -57,7 +76,10 @@ function writeFlow(w: Writer, flow: Flow): void {
     return;
   }
   w.bool(flow.paused);
-  if (flow.type === 'replicate') codec.writeList(w, flow.inflights.items(), (out, { index, bytes }) => out.varint(index).varint(bytes));
+  if (flow.type === 'replicate')
+    codec.writeList(w, flow.inflights.items(), (out, { index, bytes }) =>
+      out.varint(index).varint(bytes),
+    );
 }
 
 function readFlow(r: Reader, limits: InflightLimits): Flow {
@@ -66,13 +88,20 @@ function readFlow(r: Reader, limits: InflightLimits): Flow {
   const paused = r.bool();
   if (type === 'probe') return { type, paused };
   const inflights = new Inflights(limits);
-  for (const { index, bytes } of codec.readList(r, (inner) => ({ index: inner.varint(), bytes: inner.varint() })))
+  for (const { index, bytes } of codec.readList(r, (inner) => ({
+    index: inner.varint(),
+    bytes: inner.varint(),
+  })))
     inflights.add(index, bytes);
   return { type, paused, inflights };
 }
 
 function writeProgress(w: Writer, [id, progress]: readonly [NodeId, Progress]): void {
-  w.u64(id).varint(progress.match).varint(progress.next).varint(progress.sentCommit).bool(progress.recentActive);
+  w.u64(id)
+    .varint(progress.match)
+    .varint(progress.next)
+    .varint(progress.sentCommit)
+    .bool(progress.recentActive);
   writeFlow(w, progress.flow);
 }
 
@@ -98,7 +127,10 @@ function writeLeader(w: Writer, role: LeaderRole): void {
     codec.writeIds(out, acks);
   });
   codec.writeList(w, role.postponedReads, writeRequest);
-  w.u64(role.transferee).varint(role.pendingConfIndex).varint(role.uncommittedSize).varint(role.heartbeatElapsed);
+  w.u64(role.transferee)
+    .varint(role.pendingConfIndex)
+    .varint(role.uncommittedSize)
+    .varint(role.heartbeatElapsed);
 }
 
 function readLeader(r: Reader, limits: InflightLimits): LeaderRole {
@@ -128,23 +160,32 @@ function readLeader(r: Reader, limits: InflightLimits): LeaderRole {
 function writeRole(w: Writer, role: Role): void {
   w.u8(ROLES.indexOf(role.type));
   if (role.type === 'leader') writeLeader(w, role);
-  else if (role.type !== 'follower') codec.writeList(w, [...role.votes], (out, [id, granted]) => out.u64(id).bool(granted));
+  else if (role.type !== 'follower')
+    codec.writeList(w, [...role.votes], (out, [id, granted]) => out.u64(id).bool(granted));
 }
 
 function readRole(r: Reader, limits: InflightLimits): Role {
   const type = codec.readWord(r, ROLES, 'role');
   if (type === 'follower') return { type };
   if (type === 'leader') return readLeader(r, limits);
-  const votes: CandidateRole['votes'] = new Map(codec.readList(r, (inner) => [codec.readId(inner), inner.bool()]));
+  const votes: CandidateRole['votes'] = new Map(
+    codec.readList(r, (inner) => [codec.readId(inner), inner.bool()]),
+  );
   return { type, votes };
 }
 
 function writeSoftState(w: Writer, { lead, role }: SoftState): void {
   w.u64(lead).u8(ROLES.indexOf(role));
 }
-const readSoftState = (r: Reader): SoftState => ({ lead: codec.readId(r), role: codec.readWord(r, ROLES, 'role') });
+const readSoftState = (r: Reader): SoftState => ({
+  lead: codec.readId(r),
+  role: codec.readWord(r, ROLES, 'role'),
+});
 
-function writeLog(w: Writer, { unstable, committed, applying, applied, applyingSize, applyingPaused }: RaftLog): void {
+function writeLog(
+  w: Writer,
+  { unstable, committed, applying, applied, applyingSize, applyingPaused }: RaftLog,
+): void {
   codec.writeOptional(w, unstable.snapshot, codec.writeSnapshot);
   w.bool(unstable.snapshotInProgress);
   codec.writeList(w, unstable.entries, codec.writeEntry);
@@ -176,7 +217,9 @@ function writeCore(w: Writer, core: RaftState): void {
   writeRole(w, core.role);
   writeConfiguration(w, core.config);
   writeLog(w, core.log);
-  codec.writeList(w, core.readStates, (out, { index, context }) => out.varint(index).bytes(context));
+  codec.writeList(w, core.readStates, (out, { index, context }) =>
+    out.varint(index).bytes(context),
+  );
   codec.writeList(w, core.messages, writeMessage);
   codec.writeList(w, core.messagesAfterAppend, writeMessage);
 }
@@ -189,7 +232,10 @@ function writeCore(w: Writer, core: RaftState): void {
  */
 export function saveState(node: RawNode, storage: MemoryStorage, blocks?: Bytes[]): Bytes {
   const { core, marks, stepsOnAdvance } = node.state();
-  assert(core.settings.storage === storage, 'a node is saved with the storage that it was started with');
+  assert(
+    core.settings.storage === storage,
+    'a node is saved with the storage that it was started with',
+  );
   const w = new Writer(4096);
   w.u8(blocks === undefined ? FORMAT : FORMAT_BLOCKS);
   writeStorage(w, storage.state(), blocks);
@@ -211,18 +257,30 @@ export interface RestoredNode {
  * @param config the settings that it was started with; storage and randomness come from the bytes
  * @throws DecodeError on malformed bytes
  */
-export function restoreState(bytes: Bytes, config: Omit<RaftConfig, 'storage' | 'prng'>, blocks?: BlockSource): RestoredNode {
+export function restoreState(
+  bytes: Bytes,
+  config: Omit<RaftConfig, 'storage' | 'prng'>,
+  blocks?: BlockSource,
+): RestoredNode {
   const r = new Reader(bytes);
   const format = r.u8();
   const expected = blocks === undefined ? FORMAT : FORMAT_BLOCKS;
-  if (format !== expected) throw new DecodeError(`checkpoint format ${format}, expected ${expected}`);
+  if (format !== expected)
+    throw new DecodeError(`checkpoint format ${format}, expected ${expected}`);
   const storage = MemoryStorage.from(readStorage(r, blocks));
   const prng = restorePrng([r.u32(), r.u32(), r.u32(), r.u32()]);
   const settings = settingsOf({ ...config, storage, prng });
-  const inflightLimits = { messagesMax: settings.maxInflightMessages, bytesMax: settings.maxInflightBytes };
+  const inflightLimits = {
+    messagesMax: settings.maxInflightMessages,
+    bytesMax: settings.maxInflightBytes,
+  };
   const id = codec.readId(r);
-  if (id !== settings.id) throw new DecodeError(`checkpoint of node ${id}, expected ${settings.id}`);
-  const readState = (inner: Reader): ReadState => ({ index: codec.readIndex(inner), context: inner.copy() });
+  if (id !== settings.id)
+    throw new DecodeError(`checkpoint of node ${id}, expected ${settings.id}`);
+  const readState = (inner: Reader): ReadState => ({
+    index: codec.readIndex(inner),
+    context: inner.copy(),
+  });
   const core = coreFrom({
     settings,
     id,

@@ -10,7 +10,13 @@ import { decodeEvent, encodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
 import { MESSAGE_TYPES, type Message, type MessageType } from '#etcd/raft/message.ts';
 import { decodeMessage, encodeMessage } from '#etcd/raft/codec/message-codec.ts';
-import { EMPTY_HARD_STATE, isEmptyHardState, isSameHardState, type HardState, type Snapshot } from '#etcd/raft/state.ts';
+import {
+  EMPTY_HARD_STATE,
+  isEmptyHardState,
+  isSameHardState,
+  type HardState,
+  type Snapshot,
+} from '#etcd/raft/state.ts';
 import * as codec from '#etcd/raft/codec/state-codec.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
@@ -28,20 +34,31 @@ const ids = fc.array(anyId, { maxLength: 4 });
 const snapshot: fc.Arbitrary<Snapshot> = fc.record({
   index,
   term: termAt,
-  confState: fc.record({ voters: ids, votersOutgoing: ids, learners: ids, learnersNext: ids, autoLeave: fc.boolean() }),
+  confState: fc.record({
+    voters: ids,
+    votersOutgoing: ids,
+    learners: ids,
+    learnersNext: ids,
+    autoLeave: fc.boolean(),
+  }),
   data: bytes,
 });
 const hardState: fc.Arbitrary<HardState> = fc.record({ term: termAt, vote: anyId, commit: index });
 
 const envelope = { from: anyId, to: anyId, term: termAt };
 const entries = fc.array(entry, { maxLength: 4 });
-const optional = <T>(of: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> => fc.option(of, { nil: undefined });
+const optional = <T>(of: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
+  fc.option(of, { nil: undefined });
 
 /** The fields of each type besides the envelope. */
 const FIELDS: Readonly<Record<MessageType, Readonly<Record<string, fc.Arbitrary<unknown>>>>> = {
   MsgHup: {},
   MsgBeat: {},
-  MsgProp: { entries: fc.array(fc.record({ type: fc.constant('EntryNormal'), data: bytes }), { maxLength: 4 }) },
+  MsgProp: {
+    entries: fc.array(fc.record({ type: fc.constant('EntryNormal'), data: bytes }), {
+      maxLength: 4,
+    }),
+  },
   MsgApp: { logTerm: termAt, index, entries, commit: index },
   MsgAppResp: { index, reject: fc.boolean(), rejectHint: index, logTerm: termAt },
   MsgVote: { logTerm: termAt, index, transfer: fc.boolean() },
@@ -62,21 +79,36 @@ const FIELDS: Readonly<Record<MessageType, Readonly<Record<string, fc.Arbitrary<
     entries,
     hardState: optional(hardState),
     snapshot: optional(snapshot),
-    responses: fc.array(fc.record({ type: fc.constant('MsgVoteResp'), ...envelope, reject: fc.boolean() }), { maxLength: 2 }),
+    responses: fc.array(
+      fc.record({ type: fc.constant('MsgVoteResp'), ...envelope, reject: fc.boolean() }),
+      { maxLength: 2 },
+    ),
   },
   MsgStorageAppendResp: { logTerm: termAt, index, snapshot: optional(snapshot) },
   MsgStorageApply: {
     entries,
-    responses: fc.array(fc.record({ type: fc.constant('MsgStorageApplyResp'), ...envelope, entries }), { maxLength: 2 }),
+    responses: fc.array(
+      fc.record({ type: fc.constant('MsgStorageApplyResp'), ...envelope, entries }),
+      { maxLength: 2 },
+    ),
   },
   MsgStorageApplyResp: { entries },
   MsgForgetLeader: {},
 };
 const message: fc.Arbitrary<Message> = fc
   .constantFrom(...MESSAGE_TYPES)
-  .chain((type) => fc.record({ type: fc.constant(type), ...envelope, ...FIELDS[type] })) as fc.Arbitrary<Message>;
+  .chain((type) =>
+    fc.record({ type: fc.constant(type), ...envelope, ...FIELDS[type] }),
+  ) as fc.Arbitrary<Message>;
 
-const BEAT: Message = { type: 'MsgHeartbeat', from: id(1), to: id(2), term: term(9), commit: logIndex(1000), context: Uint8Array.of() };
+const BEAT: Message = {
+  type: 'MsgHeartbeat',
+  from: id(1),
+  to: id(2),
+  term: term(9),
+  commit: logIndex(1000),
+  context: Uint8Array.of(),
+};
 
 describe('bytes', () => {
   it('of a message are that message', () => {
@@ -122,10 +154,19 @@ describe('bytes', () => {
 
   it('left over after a value are refused, and so are words that are not in the list', () => {
     const more = (of: Uint8Array): Uint8Array => Uint8Array.of(...of, 0);
-    const of: Entry = { type: 'EntryConfChange', term: term(2), index: logIndex(3), data: Uint8Array.of(1) };
+    const of: Entry = {
+      type: 'EntryConfChange',
+      term: term(2),
+      index: logIndex(3),
+      data: Uint8Array.of(1),
+    };
     expect(() => codec.decodeEntry(more(codec.encodeEntry(of)))).toThrow('1 bytes after the value');
-    expect(() => codec.decodeEntry(Uint8Array.of(3, 2, 3, 0))).toThrow('unknown entry type 3 at offset 0');
-    expect(() => codec.decodeEntry(Uint8Array.of(2, 2, 3, 4))).toThrow('need 4 bytes at offset 4, have 0');
+    expect(() => codec.decodeEntry(Uint8Array.of(3, 2, 3, 0))).toThrow(
+      'unknown entry type 3 at offset 0',
+    );
+    expect(() => codec.decodeEntry(Uint8Array.of(2, 2, 3, 4))).toThrow(
+      'need 4 bytes at offset 4, have 0',
+    );
     expect(() => decodeMessage(more(encodeMessage(BEAT)))).toThrow('1 bytes after the value');
   });
 
@@ -138,17 +179,26 @@ describe('bytes', () => {
       entries: [],
       responses,
     });
-    expect(decodeMessage(encodeMessage(work([work([work([])])])))).toEqual(work([work([work([])])]));
-    expect(() => decodeMessage(encodeMessage(work([work([work([work([])])])])))).toThrow('messages nested deeper than 2');
+    expect(decodeMessage(encodeMessage(work([work([work([])])])))).toEqual(
+      work([work([work([])])]),
+    );
+    expect(() => decodeMessage(encodeMessage(work([work([work([work([])])])])))).toThrow(
+      'messages nested deeper than 2',
+    );
   });
 
   it('that are decoded are copies: the buffer that they came in may be used again', () => {
-    const data = (of: Message): unknown => ('entries' in of ? of.entries[0]?.data : 'context' in of ? of.context : undefined);
+    const data = (of: Message): unknown =>
+      'entries' in of ? of.entries[0]?.data : 'context' in of ? of.context : undefined;
     const envelopeOf = { from: id(1), to: id(2), term: term(3) };
     const seven = Uint8Array.of(7);
     const list: readonly Message[] = [
       { ...envelopeOf, type: 'MsgProp', entries: [{ type: 'EntryNormal', data: seven }] },
-      { ...envelopeOf, type: 'MsgStorageApplyResp', entries: [{ type: 'EntryNormal', term: term(1), index: logIndex(1), data: seven }] },
+      {
+        ...envelopeOf,
+        type: 'MsgStorageApplyResp',
+        entries: [{ type: 'EntryNormal', term: term(1), index: logIndex(1), data: seven }],
+      },
       { ...envelopeOf, type: 'MsgHeartbeat', commit: logIndex(1), context: seven },
       { ...envelopeOf, type: 'MsgHeartbeatResp', context: seven },
       { ...envelopeOf, type: 'MsgReadIndex', context: seven },
@@ -163,7 +213,13 @@ describe('bytes', () => {
     const state: Snapshot = {
       index: logIndex(1),
       term: term(1),
-      confState: { voters: [], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false },
+      confState: {
+        voters: [],
+        votersOutgoing: [],
+        learners: [],
+        learnersNext: [],
+        autoLeave: false,
+      },
       data: seven,
     };
     const buffer = codec.encodeSnapshot(state).slice();
@@ -178,7 +234,9 @@ describe('bytes', () => {
         expect(isSameHardState(a, { ...a })).toBe(true);
         for (const part of [{ term: b.term }, { vote: b.vote }, { commit: b.commit }]) {
           const other = { ...a, ...part };
-          expect(isSameHardState(a, other)).toBe(toHex(codec.encodeHardState(a)) === toHex(codec.encodeHardState(other)));
+          expect(isSameHardState(a, other)).toBe(
+            toHex(codec.encodeHardState(a)) === toHex(codec.encodeHardState(other)),
+          );
         }
       }),
     );
@@ -198,7 +256,13 @@ describe('bytes', () => {
 
 /** Some value of every kind of field, chosen by `n`. */
 function sampleEvent(type: RaftEventType, n: number): RaftEvent {
-  const config = { voters: [id(1), id(n + 1)], outgoing: [id(1)], learners: [id(7)], learnersNext: [], autoLeave: n % 2 === 0 };
+  const config = {
+    voters: [id(1), id(n + 1)],
+    outgoing: [id(1)],
+    learners: [id(7)],
+    learnersNext: [],
+    autoLeave: n % 2 === 0,
+  };
   const progress = {
     state: 'replicate',
     match: logIndex(n),
@@ -216,7 +280,15 @@ function sampleEvent(type: RaftEventType, n: number): RaftEvent {
     changes: [{ type: 'add-node', nodeId: id(n + 1) }],
     context: Uint8Array.of(n % 256),
   };
-  const samples: Readonly<Record<string, unknown>> = { id: id(n + 2), n, f: n % 2 === 0, ids: [id(1), id(2)], config, progress, change };
+  const samples: Readonly<Record<string, unknown>> = {
+    id: id(n + 2),
+    n,
+    f: n % 2 === 0,
+    ids: [id(1), id(2)],
+    config,
+    progress,
+    change,
+  };
   const fields = Object.entries(RAFT_EVENTS[type].fields).map(([name, spec]): [string, unknown] => [
     name,
     typeof spec === 'string' ? samples[spec] : spec[n % spec.length],

@@ -4,7 +4,11 @@ import { assertDefined } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, encodeWith, Reader, type Writer } from '#base/codec.ts';
-import { decodeConfChange, encodeConfChange, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  decodeConfChange,
+  encodeConfChange,
+  type ConfChange,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Configuration } from '#etcd/raft/membership/configuration.ts';
 import { RAFT_EVENTS, type FieldSpec, type RaftEvent } from '#etcd/raft/event.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
@@ -22,8 +26,15 @@ const LAYOUT_BY_ID = new Map(LAYOUTS.map((layout): [number, typeof layout] => [l
 const FLOWS = ['probe', 'replicate', 'snapshot'] as const;
 
 function writeProgress(w: Writer, view: ProgressView): void {
-  w.u8(FLOWS.indexOf(view.state)).varint(view.match).varint(view.next).bool(view.isLearner).bool(view.paused);
-  w.varint(view.pendingSnapshot).bool(view.recentActive).varint(view.inflight).bool(view.inflightFull);
+  w.u8(FLOWS.indexOf(view.state))
+    .varint(view.match)
+    .varint(view.next)
+    .bool(view.isLearner)
+    .bool(view.paused);
+  w.varint(view.pendingSnapshot)
+    .bool(view.recentActive)
+    .varint(view.inflight)
+    .bool(view.inflightFull);
 }
 
 const readProgress = (r: Reader): ProgressView => ({
@@ -60,7 +71,8 @@ function writeChange(w: Writer, change: ConfChange): void {
 
 function readChange(r: Reader): ConfChange {
   const version = r.u8();
-  if (version !== 1 && version !== 2) throw new DecodeError(`unknown version ${version} of a configuration change`);
+  if (version !== 1 && version !== 2)
+    throw new DecodeError(`unknown version ${version} of a configuration change`);
   return decodeConfChange(version === 1 ? 'EntryConfChange' : 'EntryConfChangeV2', r.copy());
 }
 

@@ -27,7 +27,9 @@ import {
 /** Responses within responses do not exist; deeper input is malformed. */
 const DEPTH_MAX = 2;
 
-const TYPE_NUMBERS: ReadonlyMap<string, number> = new Map(MESSAGE_TYPES.map((type, i) => [type, i]));
+const TYPE_NUMBERS: ReadonlyMap<string, number> = new Map(
+  MESSAGE_TYPES.map((type, i) => [type, i]),
+);
 
 function writeProposal(w: Writer, { type, data }: Proposal): void {
   writeEntryType(w, type).bytes(data);
@@ -47,7 +49,10 @@ export function writeMessage(w: Writer, message: Message): void {
       w.varint(message.logTerm).varint(message.index).varint(message.commit);
       return writeList(w, message.entries, writeEntry);
     case 'MsgAppResp':
-      w.varint(message.index).bool(message.reject).varint(message.rejectHint).varint(message.logTerm);
+      w.varint(message.index)
+        .bool(message.reject)
+        .varint(message.rejectHint)
+        .varint(message.logTerm);
       return;
     case 'MsgVote':
     case 'MsgPreVote':
@@ -78,7 +83,16 @@ export function writeMessage(w: Writer, message: Message): void {
 type StorageMessage = Extract<Message, { readonly type: `MsgStorage${string}` }>;
 type BareMessage = Extract<
   Message,
-  { readonly type: 'MsgHup' | 'MsgBeat' | 'MsgUnreachable' | 'MsgCheckQuorum' | 'MsgTransferLeader' | 'MsgTimeoutNow' | 'MsgForgetLeader' }
+  {
+    readonly type:
+      | 'MsgHup'
+      | 'MsgBeat'
+      | 'MsgUnreachable'
+      | 'MsgCheckQuorum'
+      | 'MsgTransferLeader'
+      | 'MsgTimeoutNow'
+      | 'MsgForgetLeader';
+  }
 >;
 
 function writeStorageMessage(w: Writer, message: StorageMessage | BareMessage): void {
@@ -104,7 +118,8 @@ function writeStorageMessage(w: Writer, message: StorageMessage | BareMessage): 
 /** Reads {@link writeMessage}'s form. @throws DecodeError */
 export const readMessage = (r: Reader): Message => readAtDepth(r, 0);
 
-const readResponses = (r: Reader, depth: number): Message[] => readList(r, (inner) => readAtDepth(inner, depth + 1));
+const readResponses = (r: Reader, depth: number): Message[] =>
+  readList(r, (inner) => readAtDepth(inner, depth + 1));
 
 function readAtDepth(r: Reader, depth: number): Message {
   if (depth > DEPTH_MAX) throw new DecodeError(`messages nested deeper than ${DEPTH_MAX}`);
@@ -116,12 +131,38 @@ function readAtDepth(r: Reader, depth: number): Message {
     case 'MsgProp':
       return { type, from, to, term, entries: readList(r, readProposal) };
     case 'MsgApp':
-      return { type, from, to, term, logTerm: readTerm(r), index: readIndex(r), commit: readIndex(r), entries: readList(r, readEntry) };
+      return {
+        type,
+        from,
+        to,
+        term,
+        logTerm: readTerm(r),
+        index: readIndex(r),
+        commit: readIndex(r),
+        entries: readList(r, readEntry),
+      };
     case 'MsgAppResp':
-      return { type, from, to, term, index: readIndex(r), reject: r.bool(), rejectHint: readIndex(r), logTerm: readTerm(r) };
+      return {
+        type,
+        from,
+        to,
+        term,
+        index: readIndex(r),
+        reject: r.bool(),
+        rejectHint: readIndex(r),
+        logTerm: readTerm(r),
+      };
     case 'MsgVote':
     case 'MsgPreVote':
-      return { type, from, to, term, logTerm: readTerm(r), index: readIndex(r), transfer: r.bool() };
+      return {
+        type,
+        from,
+        to,
+        term,
+        logTerm: readTerm(r),
+        index: readIndex(r),
+        transfer: r.bool(),
+      };
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
       return { type, from, to, term, reject: r.bool() };
@@ -140,12 +181,36 @@ function readAtDepth(r: Reader, depth: number): Message {
     case 'MsgStorageAppend': {
       const entries = readList(r, readEntry);
       const hardState = readOptional(r, readHardState);
-      return { type, from, to, term, entries, hardState, snapshot: readOptional(r, readSnapshot), responses: readResponses(r, depth) };
+      return {
+        type,
+        from,
+        to,
+        term,
+        entries,
+        hardState,
+        snapshot: readOptional(r, readSnapshot),
+        responses: readResponses(r, depth),
+      };
     }
     case 'MsgStorageAppendResp':
-      return { type, from, to, term, logTerm: readTerm(r), index: readIndex(r), snapshot: readOptional(r, readSnapshot) };
+      return {
+        type,
+        from,
+        to,
+        term,
+        logTerm: readTerm(r),
+        index: readIndex(r),
+        snapshot: readOptional(r, readSnapshot),
+      };
     case 'MsgStorageApply':
-      return { type, from, to, term, entries: readList(r, readEntry), responses: readResponses(r, depth) };
+      return {
+        type,
+        from,
+        to,
+        term,
+        entries: readList(r, readEntry),
+        responses: readResponses(r, depth),
+      };
     case 'MsgStorageApplyResp':
       return { type, from, to, term, entries: readList(r, readEntry) };
     default:

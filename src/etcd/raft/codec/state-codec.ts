@@ -24,7 +24,11 @@ export const readIndex = (r: Reader): LogIndex => logIndex(r.varint());
 export const readId = (r: Reader): NodeId => nodeId(r.u64());
 
 /** Writes a list: its length, then each item. */
-export function writeList<T>(w: Writer, items: readonly T[], write: (w: Writer, item: T) => void): void {
+export function writeList<T>(
+  w: Writer,
+  items: readonly T[],
+  write: (w: Writer, item: T) => void,
+): void {
   w.varint(items.length);
   for (const item of items) write(w, item);
 }
@@ -38,17 +42,24 @@ export function readList<T>(r: Reader, read: (r: Reader) => T): T[] {
 }
 
 /** Writes a value that may be missing. */
-export function writeOptional<T>(w: Writer, value: T | undefined, write: (w: Writer, value: T) => void): void {
+export function writeOptional<T>(
+  w: Writer,
+  value: T | undefined,
+  write: (w: Writer, value: T) => void,
+): void {
   w.bool(value !== undefined);
   if (value !== undefined) write(w, value);
 }
 
-export const readOptional = <T>(r: Reader, read: (r: Reader) => T): T | undefined => (r.bool() ? read(r) : undefined);
+export const readOptional = <T>(r: Reader, read: (r: Reader) => T): T | undefined =>
+  r.bool() ? read(r) : undefined;
 
-export const writeIds = (w: Writer, ids: readonly NodeId[]): void => writeList(w, ids, (out, id) => out.u64(id));
+export const writeIds = (w: Writer, ids: readonly NodeId[]): void =>
+  writeList(w, ids, (out, id) => out.u64(id));
 export const readIds = (r: Reader): NodeId[] => readList(r, readId);
 
-export const writeEntryType = (w: Writer, type: EntryType): Writer => w.u8(ENTRY_TYPES.indexOf(type));
+export const writeEntryType = (w: Writer, type: EntryType): Writer =>
+  w.u8(ENTRY_TYPES.indexOf(type));
 export const readEntryType = (r: Reader): EntryType => readWord(r, ENTRY_TYPES, 'entry type');
 
 export function writeEntry(w: Writer, entry: Entry): void {
@@ -74,7 +85,11 @@ export const readEntryInPlace = (r: Reader): Entry => ({
 export function writeHardState(w: Writer, state: HardState): void {
   w.varint(state.term).u64(state.vote).varint(state.commit);
 }
-export const readHardState = (r: Reader): HardState => ({ term: readTerm(r), vote: readId(r), commit: readIndex(r) });
+export const readHardState = (r: Reader): HardState => ({
+  term: readTerm(r),
+  vote: readId(r),
+  commit: readIndex(r),
+});
 
 export function writeConfState(w: Writer, state: ConfState): void {
   writeIds(w, state.voters);

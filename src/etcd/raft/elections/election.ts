@@ -16,7 +16,9 @@ import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 export type ElectionReason = RaftEventFields<'election-started'>['reason'];
 
 /** Why this node cannot become leader, or undefined if it can. */
-export function unpromotableReason(core: RaftState): RaftEventFields<'unpromotable'>['reason'] | undefined {
+export function unpromotableReason(
+  core: RaftState,
+): RaftEventFields<'unpromotable'>['reason'] | undefined {
   if (isLearner(core.config, core.id)) return 'learner';
   if (!isVoter(core.config, core.id)) return 'not-in-configuration';
   return core.log.hasPendingSnapshot() ? 'snapshot-pending' : undefined;
@@ -74,19 +76,46 @@ export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 't
   for (const to of voterIds(core.config)) {
     if (to === core.id) {
       // The own vote counts when it is durable, as anyone's.
-      sendAfterAppend(core, { type: isPre ? 'MsgPreVoteResp' : 'MsgVoteResp', from: core.id, to, term, reject: false });
+      sendAfterAppend(core, {
+        type: isPre ? 'MsgPreVoteResp' : 'MsgVoteResp',
+        from: core.id,
+        to,
+        term,
+        reject: false,
+      });
       continue;
     }
     const type = isPre ? 'MsgPreVote' : 'MsgVote';
-    core.emit({ type: 'vote-requested', message: type, peer: to, logTerm: last.term, index: last.index, term: core.term });
-    send(core, { type, from: core.id, to, term, logTerm: last.term, index: last.index, transfer: kind === 'transfer' });
+    core.emit({
+      type: 'vote-requested',
+      message: type,
+      peer: to,
+      logTerm: last.term,
+      index: last.index,
+      term: core.term,
+    });
+    send(core, {
+      type,
+      from: core.id,
+      to,
+      term,
+      logTerm: last.term,
+      index: last.index,
+      transfer: kind === 'transfer',
+    });
   }
 }
 
 /** Counts one answer; the first of each voter holds. */
 export function countVote(core: RaftState, role: CandidateRole, message: MsgVoteResp): VoteResult {
   const { from, type, reject } = message;
-  core.emit({ type: 'vote-received', message: type, peer: from, rejected: reject, term: core.term });
+  core.emit({
+    type: 'vote-received',
+    message: type,
+    peer: from,
+    rejected: reject,
+    term: core.term,
+  });
   if (!role.votes.has(from)) role.votes.set(from, !reject);
   const { config } = core;
   let granted = 0;

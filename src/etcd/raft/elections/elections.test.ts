@@ -5,7 +5,16 @@ import { NO_NODE, nodeId } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { MsgVote } from '#etcd/raft/message.ts';
 import type { RoleType } from '#etcd/raft/state.ts';
-import { TestNode, msgApp, msgAppResp, msgHeartbeat, msgVote, msgVoteResp, sentTo, type NodeStart } from '#etcd/raft/testing/build.ts';
+import {
+  TestNode,
+  msgApp,
+  msgAppResp,
+  msgHeartbeat,
+  msgVote,
+  msgVoteResp,
+  sentTo,
+  type NodeStart,
+} from '#etcd/raft/testing/build.ts';
 import { id, Network, type NetworkOptions } from '#etcd/raft/testing/network.ts';
 
 const ROLES: readonly RoleType[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
@@ -13,7 +22,12 @@ const ROLES: readonly RoleType[] = ['follower', 'pre-candidate', 'candidate', 'l
 /** A node in a role in exactly this term, with a log ending in term 2 at index 3. */
 function nodeIn(role: RoleType, at: number, start: NodeStart = {}): TestNode {
   const before = role === 'candidate' || role === 'leader' ? at - 1 : at;
-  const lone = new TestNode({ log: [1, 1, 2], term: before, ...start, config: { preVote: role === 'pre-candidate', ...start.config } });
+  const lone = new TestNode({
+    log: [1, 1, 2],
+    term: before,
+    ...start,
+    config: { preVote: role === 'pre-candidate', ...start.config },
+  });
   if (role === 'leader') lone.lead();
   else if (role !== 'follower') {
     lone.node.campaign();
@@ -34,11 +48,16 @@ describe('the vote matrix', () => {
             const lone = nodeIn(role, 4);
             const before = lone.status;
             const asked = 4 + difference;
-            const [answer] = lone.step(msgVote(type, { from: 3, term: asked }, isUpToDate ? 9 : 1, isUpToDate ? 1 : 9));
+            const [answer] = lone.step(
+              msgVote(type, { from: 3, term: asked }, isUpToDate ? 9 : 1, isUpToDate ? 1 : 9),
+            );
             if (difference < 0) {
               // An old vote request is ignored; an old pre-vote is told of the term.
               if (type === 'MsgVote') expect(answer).toBeUndefined();
-              else expect(answer).toEqual(msgVoteResp('MsgPreVoteResp', { from: 1, to: 3, term: 4 }, true));
+              else
+                expect(answer).toEqual(
+                  msgVoteResp('MsgPreVoteResp', { from: 1, to: 3, term: 4 }, true),
+                );
               expect(lone.status).toMatchObject({ role, term: 4, vote: before.vote });
               return;
             }
@@ -46,9 +65,21 @@ describe('the vote matrix', () => {
             const isGranted = isUpToDate && isFree;
             const respType = type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp';
             const ownTerm = type === 'MsgVote' && difference > 0 ? 5 : 4;
-            expect(answer).toEqual(msgVoteResp(respType, { from: 1, to: 3, term: isGranted ? asked : ownTerm }, !isGranted));
-            if (type === 'MsgPreVote') expect(lone.status).toMatchObject({ role, term: 4, vote: before.vote });
-            else if (difference > 0) expect(lone.status).toMatchObject({ role: 'follower', term: 5, vote: isGranted ? id(3) : NO_NODE });
+            expect(answer).toEqual(
+              msgVoteResp(
+                respType,
+                { from: 1, to: 3, term: isGranted ? asked : ownTerm },
+                !isGranted,
+              ),
+            );
+            if (type === 'MsgPreVote')
+              expect(lone.status).toMatchObject({ role, term: 4, vote: before.vote });
+            else if (difference > 0)
+              expect(lone.status).toMatchObject({
+                role: 'follower',
+                term: 5,
+                vote: isGranted ? id(3) : NO_NODE,
+              });
             else expect(lone.status.vote).toBe(isGranted ? id(3) : before.vote);
           });
         }
@@ -63,9 +94,17 @@ describe('the vote matrix', () => {
     [id(3), id(2), true],
     [id(2), NO_NODE, false],
   ])('in its own term, with vote %o and leader %o: granted %s', (vote, lead, isGranted) => {
-    const lone = new TestNode({ log: [1], term: 2, ...(vote === NO_NODE ? {} : { vote: Number(vote) }) });
+    const lone = new TestNode({
+      log: [1],
+      term: 2,
+      ...(vote === NO_NODE ? {} : { vote: Number(vote) }),
+    });
     if (lead !== NO_NODE) lone.step(msgHeartbeat({ from: Number(lead), term: 2 }));
-    const [answer] = sentTo(lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1)), 3, 'MsgVoteResp');
+    const [answer] = sentTo(
+      lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1)),
+      3,
+      'MsgVoteResp',
+    );
     expect(answer?.reject).toBe(!isGranted);
   });
 });
@@ -74,7 +113,12 @@ describe('pre-votes', () => {
   it('change neither term nor vote, and ask for the next term', () => {
     const lone = nodeIn('follower', 4, { config: { preVote: true } });
     lone.node.campaign();
-    expect(lone.status).toMatchObject({ role: 'pre-candidate', term: 4, vote: NO_NODE, lead: NO_NODE });
+    expect(lone.status).toMatchObject({
+      role: 'pre-candidate',
+      term: 4,
+      vote: NO_NODE,
+      lead: NO_NODE,
+    });
     expect(lone.flush()).toEqual([
       msgVote('MsgPreVote', { from: 1, to: 2, term: 5 }, 2, 3),
       msgVote('MsgPreVote', { from: 1, to: 3, term: 5 }, 2, 3),
@@ -90,16 +134,25 @@ describe('pre-votes', () => {
 
   it('that are lost leave a follower of the same term', () => {
     const lone = nodeIn('pre-candidate', 4);
-    lone.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 4 }, true), msgVoteResp('MsgPreVoteResp', { from: 3, term: 4 }, true));
+    lone.step(
+      msgVoteResp('MsgPreVoteResp', { from: 2, term: 4 }, true),
+      msgVoteResp('MsgPreVoteResp', { from: 3, term: 4 }, true),
+    );
     expect(lone.status).toMatchObject({ role: 'follower', term: 4 });
   });
 
   it('are not won by answers to votes, nor the other way round', () => {
     const pre = nodeIn('pre-candidate', 4);
-    pre.step(msgVoteResp('MsgVoteResp', { from: 2, term: 4 }), msgVoteResp('MsgVoteResp', { from: 3, term: 4 }));
+    pre.step(
+      msgVoteResp('MsgVoteResp', { from: 2, term: 4 }),
+      msgVoteResp('MsgVoteResp', { from: 3, term: 4 }),
+    );
     expect(pre.status.role).toBe('pre-candidate');
     const candidate = nodeIn('candidate', 4);
-    candidate.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 4 }), msgVoteResp('MsgPreVoteResp', { from: 3, term: 4 }));
+    candidate.step(
+      msgVoteResp('MsgPreVoteResp', { from: 2, term: 4 }),
+      msgVoteResp('MsgPreVoteResp', { from: 3, term: 4 }),
+    );
     expect(candidate.status.role).toBe('candidate');
   });
 
@@ -114,7 +167,10 @@ describe('pre-votes', () => {
     net.elect(1);
     net.isolate(3);
     net.tick(3, 60);
-    expect(net.node(3).basicStatus()).toMatchObject({ role: 'pre-candidate', term: net.node(1).basicStatus().term });
+    expect(net.node(3).basicStatus()).toMatchObject({
+      role: 'pre-candidate',
+      term: net.node(1).basicStatus().term,
+    });
     net.heal();
     net.tick(3, 20);
     net.tick(1, 1);
@@ -136,7 +192,9 @@ describe('pre-votes', () => {
     net.isolate(3);
     net.elect(3);
     net.propose(1, 'x');
-    expect([1, 3].map((n) => net.node(n).basicStatus()).map(({ role, term }) => [role, term])).toEqual([
+    expect(
+      [1, 3].map((n) => net.node(n).basicStatus()).map(({ role, term }) => [role, term]),
+    ).toEqual([
       ['leader', 2],
       ['candidate', 3],
     ]);
@@ -163,7 +221,8 @@ describe('pre-votes', () => {
     const net = migrated();
     net.heal();
     net.isolate(1);
-    for (let i = 0; i < 4 && net.node(2).basicStatus().role !== 'leader'; i++) for (const n of [3, 2]) net.elect(n);
+    for (let i = 0; i < 4 && net.node(2).basicStatus().role !== 'leader'; i++)
+      for (const n of [3, 2]) net.elect(n);
     expect(net.node(2).basicStatus()).toMatchObject({ role: 'leader' });
     expect(net.node(3).basicStatus()).toMatchObject({ role: 'follower', lead: id(2) });
     expect(net.node(2).basicStatus().term).toBeGreaterThan(3);
@@ -179,7 +238,11 @@ describe('pre-votes', () => {
     expect(higher).toBeGreaterThan(net.node(1).basicStatus().term);
     net.heal();
     net.tick(1, 2); // the heartbeat's answer tells the leader of the higher term
-    for (let i = 0; i < 60 && ![1, 2, 3].some((n) => net.node(n).basicStatus().role === 'leader'); i++)
+    for (
+      let i = 0;
+      i < 60 && ![1, 2, 3].some((n) => net.node(n).basicStatus().role === 'leader');
+      i++
+    )
       for (const n of [1, 2, 3]) net.tick(n, 1);
     const leaders = [1, 2, 3].filter((n) => net.node(n).basicStatus().role === 'leader');
     expect(leaders).toHaveLength(1);
@@ -193,7 +256,10 @@ describe('messages of a lower term', () => {
     [{ preVote: false, checkQuorum: true }, 1],
     [{ preVote: false, checkQuorum: false }, 0],
   ])('from a stale leader are answered with %o: %i', (config, count) => {
-    for (const message of [msgApp({ from: 2, term: 3 }, 1, 1), msgHeartbeat({ from: 2, term: 3 })]) {
+    for (const message of [
+      msgApp({ from: 2, term: 3 }, 1, 1),
+      msgHeartbeat({ from: 2, term: 3 }),
+    ]) {
       const lone = nodeIn('follower', 4, { config });
       const sent = lone.step(message);
       expect(sent).toEqual(count === 0 ? [] : [msgAppResp({ from: 1, to: 2, term: 4 }, 0)]);
@@ -209,7 +275,9 @@ describe('CheckQuorum', () => {
     expect(lone.status.role).toBe('leader'); // node 2 spoke in this interval
     for (let i = 0; i < 10; i++) lone.node.tick();
     expect(lone.status).toMatchObject({ role: 'follower', term: 4, lead: NO_NODE });
-    expect(lone.eventsOf('quorum-not-active')).toEqual([{ type: 'quorum-not-active', active: [id(1)] }]);
+    expect(lone.eventsOf('quorum-not-active')).toEqual([
+      { type: 'quorum-not-active', active: [id(1)] },
+    ]);
   });
 
   it('without it a leader stays', () => {
@@ -218,18 +286,24 @@ describe('CheckQuorum', () => {
     expect(lone.status.role).toBe('leader');
   });
 
-  it.each(['MsgVote', 'MsgPreVote'] as const)('ignores %s of a higher term while a leader is heard of', (type) => {
-    const lone = nodeIn('follower', 4, { config: { checkQuorum: true } });
-    lone.step(msgHeartbeat({ from: 2, term: 4 }));
-    expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toEqual([]);
-    expect(lone.status.term).toBe(4);
-    expect(lone.eventsOf('vote-ignored-in-lease')[0]).toMatchObject({ lead: id(2), remainingTicks: 10 });
-    for (let i = 0; i < 9; i++) lone.node.tick();
-    expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toEqual([]);
-    lone.node.setRandomizedElectionTimeout(19);
-    lone.node.tick();
-    expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toHaveLength(1); // the lease is over
-  });
+  it.each(['MsgVote', 'MsgPreVote'] as const)(
+    'ignores %s of a higher term while a leader is heard of',
+    (type) => {
+      const lone = nodeIn('follower', 4, { config: { checkQuorum: true } });
+      lone.step(msgHeartbeat({ from: 2, term: 4 }));
+      expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toEqual([]);
+      expect(lone.status.term).toBe(4);
+      expect(lone.eventsOf('vote-ignored-in-lease')[0]).toMatchObject({
+        lead: id(2),
+        remainingTicks: 10,
+      });
+      for (let i = 0; i < 9; i++) lone.node.tick();
+      expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toEqual([]);
+      lone.node.setRandomizedElectionTimeout(19);
+      lone.node.tick();
+      expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toHaveLength(1); // the lease is over
+    },
+  );
 
   it('lets a leader in its own lease ignore them too', () => {
     const lone = nodeIn('leader', 4, { config: { checkQuorum: true } });
@@ -253,15 +327,18 @@ describe('leadership transfer', () => {
     return net;
   };
 
-  it.each([{}, { preVote: true, checkQuorum: true }])('to a voter that is up to date takes one round (%o)', (options) => {
-    const net = transferred(options);
-    net.node(1).transferLeader(id(2));
-    net.settle();
-    expect(net.node(2).basicStatus()).toMatchObject({ role: 'leader' });
-    expect(net.node(1).basicStatus()).toMatchObject({ role: 'follower', lead: id(2) });
-    // Even with pre-votes on there was none: the leader wanted this.
-    expect(net.peer(2).events.filter(({ type }) => type === 'became-pre-candidate')).toEqual([]);
-  });
+  it.each([{}, { preVote: true, checkQuorum: true }])(
+    'to a voter that is up to date takes one round (%o)',
+    (options) => {
+      const net = transferred(options);
+      net.node(1).transferLeader(id(2));
+      net.settle();
+      expect(net.node(2).basicStatus()).toMatchObject({ role: 'leader' });
+      expect(net.node(1).basicStatus()).toMatchObject({ role: 'follower', lead: id(2) });
+      // Even with pre-votes on there was none: the leader wanted this.
+      expect(net.peer(2).events.filter(({ type }) => type === 'became-pre-candidate')).toEqual([]);
+    },
+  );
 
   it('waits until a slow target has caught up, and refuses proposals meanwhile', () => {
     const net = transferred();
@@ -269,7 +346,10 @@ describe('leadership transfer', () => {
     net.propose(1, 'x');
     net.node(1).transferLeader(id(3));
     net.settle();
-    expect(net.node(1).propose(utf8('y'))).toEqual({ type: 'proposal-dropped', reason: 'transfer-in-progress' });
+    expect(net.node(1).propose(utf8('y'))).toEqual({
+      type: 'proposal-dropped',
+      reason: 'transfer-in-progress',
+    });
     expect(net.node(1).basicStatus().transferee).toBe(id(3));
     net.heal();
     net.tick(1, 1);
@@ -285,21 +365,31 @@ describe('leadership transfer', () => {
     expect(sentTo(lone.step(msgAppResp({ from: 3, term: 4 }, 4)), 3, 'MsgTimeoutNow')).toEqual([]);
     expect(sentTo(lone.step(msgAppResp({ from: 2, term: 4 }, 5)), 2, 'MsgTimeoutNow')).toEqual([]);
     const sent = lone.step(msgAppResp({ from: 3, term: 4 }, 5));
-    expect(sentTo(sent, 3, 'MsgTimeoutNow')).toEqual([{ type: 'MsgTimeoutNow', from: id(1), to: id(3), term: 4 }]);
+    expect(sentTo(sent, 3, 'MsgTimeoutNow')).toEqual([
+      { type: 'MsgTimeoutNow', from: id(1), to: id(3), term: 4 },
+    ]);
     expect(lone.eventsOf('timeout-now-sent')).toEqual([{ type: 'timeout-now-sent', peer: id(3) }]);
     expect(lone.eventsOf('timeout-now-sent-at-once')).toEqual([]);
   });
 
   it('to a voter that lags sends it what it lacks at once', () => {
     const lone = nodeIn('leader', 4);
-    lone.step({ type: 'MsgHeartbeatResp', from: id(3), to: id(1), term: lone.status.term, context: utf8('') });
+    lone.step({
+      type: 'MsgHeartbeatResp',
+      from: id(3),
+      to: id(1),
+      term: lone.status.term,
+      context: utf8(''),
+    });
     lone.step(msgAppResp({ from: 2, term: 4 }, 4), msgAppResp({ from: 3, term: 4 }, 3));
     lone.node.tick();
     lone.flush();
     expect(lone.status.electionElapsed).toBe(1);
     lone.node.transferLeader(id(3));
     expect(lone.status).toMatchObject({ transferee: id(3), electionElapsed: 0 });
-    expect(lone.eventsOf('transfer-started')).toEqual([{ type: 'transfer-started', term: 4, peer: id(3) }]);
+    expect(lone.eventsOf('transfer-started')).toEqual([
+      { type: 'transfer-started', term: 4, peer: id(3) },
+    ]);
     expect(lone.eventsOf('timeout-now-sent-at-once')).toEqual([]);
     expect(sentTo(lone.flush(), 3, 'MsgApp')).toHaveLength(1);
   });
@@ -357,7 +447,9 @@ describe('leadership transfer', () => {
     const outside = new TestNode({ self: 9, term: 2, log: [1] });
     outside.step({ type: 'MsgTimeoutNow', from: id(2), to: id(9), term: outside.status.term });
     expect(outside.status.role).toBe('follower');
-    expect(outside.eventsOf('unpromotable')).toEqual([{ type: 'unpromotable', reason: 'not-in-configuration' }]);
+    expect(outside.eventsOf('unpromotable')).toEqual([
+      { type: 'unpromotable', reason: 'not-in-configuration' },
+    ]);
   });
 });
 

@@ -8,10 +8,16 @@ import type { Progress } from '#etcd/raft/replication/progress.ts';
 import { maybeSendAppend } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
-const sendTimeoutNow = (core: RaftState, to: NodeId): void => send(core, { type: 'MsgTimeoutNow', from: core.id, to, term: core.term });
+const sendTimeoutNow = (core: RaftState, to: NodeId): void =>
+  send(core, { type: 'MsgTimeoutNow', from: core.id, to, term: core.term });
 
 /** Starts a transfer to the message's sender. Until it ends or an election timeout passes, proposals are refused. */
-export function handleTransferLeader(core: RaftState, role: LeaderRole, message: MsgTransferLeader, progress: Progress): void {
+export function handleTransferLeader(
+  core: RaftState,
+  role: LeaderRole,
+  message: MsgTransferLeader,
+  progress: Progress,
+): void {
   const peer = message.from;
   if (isLearner(core.config, peer)) {
     core.emit({ type: 'transfer-to-learner', peer });
@@ -41,7 +47,12 @@ export function handleTransferLeader(core: RaftState, role: LeaderRole, message:
 }
 
 /** Goes on with a transfer when its target has caught up. */
-export function continueTransfer(core: RaftState, role: LeaderRole, peer: NodeId, progress: Progress): void {
+export function continueTransfer(
+  core: RaftState,
+  role: LeaderRole,
+  peer: NodeId,
+  progress: Progress,
+): void {
   if (peer !== role.transferee || progress.match !== core.log.lastIndex()) return;
   core.emit({ type: 'timeout-now-sent', peer });
   sendTimeoutNow(core, peer);

@@ -33,12 +33,23 @@ export function ignoresInLease(core: RaftState, message: MsgVote): boolean {
   const inLease = checkQuorum && core.lead !== NO_NODE && core.electionElapsed < electionTicks;
   if (!inLease || message.transfer) return false;
   const remainingTicks = electionTicks - core.electionElapsed;
-  core.emit({ type: 'vote-ignored-in-lease', ...ballotOf(core, message), lead: core.lead, remainingTicks });
+  core.emit({
+    type: 'vote-ignored-in-lease',
+    ...ballotOf(core, message),
+    lead: core.lead,
+    remainingTicks,
+  });
   return true;
 }
 
 function answer(core: RaftState, message: MsgVote, to: NodeId, term: Term, reject: boolean): void {
-  sendAfterAppend(core, { type: message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp', from: core.id, to, term, reject });
+  sendAfterAppend(core, {
+    type: message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp',
+    from: core.id,
+    to,
+    term,
+    reject,
+  });
 }
 
 /** Refuses a pre-vote for a term that has passed, so that the sender learns of ours. */
@@ -48,13 +59,21 @@ export function rejectOldPreVote(core: RaftState, message: MsgVote): void {
 }
 
 /** Why no vote can be given, or undefined if it can. */
-function refusalOf(core: RaftState, message: MsgVote): RaftEventFields<'vote-rejected'>['reason'] | undefined {
+function refusalOf(
+  core: RaftState,
+  message: MsgVote,
+): RaftEventFields<'vote-rejected'>['reason'] | undefined {
   const { broken } = core.settings;
   const isFuturePreVote = message.type === 'MsgPreVote' && message.term > core.term;
   const isFree =
-    core.vote === message.from || (core.vote === NO_NODE && core.lead === NO_NODE) || isFuturePreVote || broken.voteTwice === true;
+    core.vote === message.from ||
+    (core.vote === NO_NODE && core.lead === NO_NODE) ||
+    isFuturePreVote ||
+    broken.voteTwice === true;
   if (!isFree) return core.vote === NO_NODE ? 'follows-a-leader' : 'voted-for-other';
-  const isUpToDate = core.log.isUpToDate({ term: message.logTerm, index: message.index }) || broken.voteForOutdatedLog === true;
+  const isUpToDate =
+    core.log.isUpToDate({ term: message.logTerm, index: message.index }) ||
+    broken.voteForOutdatedLog === true;
   return isUpToDate ? undefined : 'log-not-up-to-date';
 }
 
@@ -74,8 +93,12 @@ export function handleVote(core: RaftState, message: MsgVote): void {
   answer(core, message, message.from, message.term, false);
   if (message.type === 'MsgVote') {
     const { broken } = core.settings;
-    const isFirst = core.vote === NO_NODE || core.vote === message.from || broken.voteTwice === true;
-    assert(isFirst, () => `second vote in term ${core.term}: for ${message.from} after ${core.vote}`);
+    const isFirst =
+      core.vote === NO_NODE || core.vote === message.from || broken.voteTwice === true;
+    assert(
+      isFirst,
+      () => `second vote in term ${core.term}: for ${message.from} after ${core.vote}`,
+    );
     core.electionElapsed = 0;
     core.vote = message.from;
   }

@@ -22,7 +22,9 @@ describe('the marks of a log', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
     log.applyingSize = NO_LIMIT;
-    expect(() => log.nextCommitted(true)).toThrow(`applying ${NO_LIMIT} of at most ${NO_LIMIT} bytes without a pause`);
+    expect(() => log.nextCommitted(true)).toThrow(
+      `applying ${NO_LIMIT} of at most ${NO_LIMIT} bytes without a pause`,
+    );
   });
 
   it('begin where its storage begins', () => {
@@ -51,11 +53,17 @@ describe('the marks of a log', () => {
     const { log, events } = logOf([1, 1], [2]);
     log.commitTo(logIndex(1), 'told-by-leader');
     log.restore(snapshotAt(9, 4, [1]));
-    expect([log.committed, log.firstIndex(), log.lastIndex(), log.unstable.offset]).toEqual([9, 10, 9, 10]);
+    expect([log.committed, log.firstIndex(), log.lastIndex(), log.unstable.offset]).toEqual([
+      9, 10, 9, 10,
+    ]);
     expect(log.snapshot()?.index).toBe(9);
     expect(log.lastId()).toEqual(idOf(4, 9));
     expect(log.term(logIndex(3))).toEqual({ ok: false, error: 'compacted' });
-    expect(events.map(({ type }) => type)).toEqual(['commit-advanced', 'snapshot-restore-started', 'commit-advanced']);
+    expect(events.map(({ type }) => type)).toEqual([
+      'commit-advanced',
+      'snapshot-restore-started',
+      'commit-advanced',
+    ]);
     expect(events[1]).toEqual({
       type: 'snapshot-restore-started',
       committed: 1,
@@ -80,7 +88,9 @@ describe('the marks of a log', () => {
     ]);
     events.length = 0;
     log.maybeAppend(idOf(2, 4), entriesOf(5, [3]), logIndex(0));
-    expect(events).toEqual([{ type: 'entries-appended', first: 5, last: 5, term: 3, proposed: false }]);
+    expect(events).toEqual([
+      { type: 'entries-appended', first: 5, last: 5, term: 3, proposed: false },
+    ]);
   });
 });
 

@@ -9,7 +9,8 @@ import type { Storage } from '#etcd/raft/log/storage.ts';
 import { entriesOf, entry, idOf, logOf, snapshotAt } from '#etcd/raft/testing/build.ts';
 
 const ignore = (): void => {};
-const termsOf = (log: RaftLog): number[] => Array.from({ length: log.lastIndex() }, (_, i) => log.termOrZero(logIndex(i + 1)));
+const termsOf = (log: RaftLog): number[] =>
+  Array.from({ length: log.lastIndex() }, (_, i) => log.termOrZero(logIndex(i + 1)));
 
 /** A random log, part of it durable, against an array of terms. */
 const terms = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 12 }).map((steps) => {
@@ -31,16 +32,32 @@ describe('the log against a naive array', () => {
 
   it('slices like it, within a limit and one entry at least', () => {
     fc.assert(
-      fc.property(terms, fc.nat(12), fc.nat(12), fc.nat(12), fc.nat(60), (all, cut, a, b, limit) => {
-        const { log } = logOf(all.slice(0, cut), all.slice(cut));
-        const lo = Math.min(a, b, all.length) + 1;
-        const hi = Math.min(Math.max(a, b), all.length) + 1;
-        const naive = entriesOf(1, all).slice(lo - 1, hi - 1);
-        const sizes = naive.map((_, i) => entriesSize(naive.slice(0, i + 1)));
-        const fits = Math.max(sizes.filter((size) => size <= limit).length, Math.min(1, naive.length));
-        expect(log.slice(logIndex(lo), logIndex(hi), limit)).toEqual({ ok: true, value: naive.slice(0, fits) });
-        expect(log.slice(logIndex(lo), logIndex(hi), NO_LIMIT)).toEqual({ ok: true, value: naive });
-      }),
+      fc.property(
+        terms,
+        fc.nat(12),
+        fc.nat(12),
+        fc.nat(12),
+        fc.nat(60),
+        (all, cut, a, b, limit) => {
+          const { log } = logOf(all.slice(0, cut), all.slice(cut));
+          const lo = Math.min(a, b, all.length) + 1;
+          const hi = Math.min(Math.max(a, b), all.length) + 1;
+          const naive = entriesOf(1, all).slice(lo - 1, hi - 1);
+          const sizes = naive.map((_, i) => entriesSize(naive.slice(0, i + 1)));
+          const fits = Math.max(
+            sizes.filter((size) => size <= limit).length,
+            Math.min(1, naive.length),
+          );
+          expect(log.slice(logIndex(lo), logIndex(hi), limit)).toEqual({
+            ok: true,
+            value: naive.slice(0, fits),
+          });
+          expect(log.slice(logIndex(lo), logIndex(hi), NO_LIMIT)).toEqual({
+            ok: true,
+            value: naive,
+          });
+        },
+      ),
       { numRuns: 500 },
     );
   });
@@ -61,7 +78,10 @@ describe('the log against a naive array', () => {
         }
         expect(last).toBe(other.length);
         const conflict = sent.findIndex(({ index, term: at }) => all[index - 1] !== at);
-        const expected = conflict < 0 ? all : [...all.slice(0, previous + conflict), ...other.slice(previous + conflict)];
+        const expected =
+          conflict < 0
+            ? all
+            : [...all.slice(0, previous + conflict), ...other.slice(previous + conflict)];
         expect(termsOf(log)).toEqual(expected);
       }),
       { numRuns: 500 },
@@ -74,7 +94,9 @@ describe('the log against a naive array', () => {
         const { log } = logOf(all);
         const index = Math.min(from, all.length);
         const naive = all.slice(0, index).findLastIndex((own) => own <= at) + 1;
-        expect(log.findConflictByTerm(logIndex(index), term(at))).toEqual(idOf(naive === 0 ? 0 : (all[naive - 1] ?? 0), naive));
+        expect(log.findConflictByTerm(logIndex(index), term(at))).toEqual(
+          idOf(naive === 0 ? 0 : (all[naive - 1] ?? 0), naive),
+        );
       }),
       { numRuns: 500 },
     );
@@ -118,7 +140,9 @@ describe('the log against a naive array', () => {
       'entry 2 conflict with committed entry [committed(2)]',
     );
     expect(() => log.append(entriesOf(2, [2]))).toThrow('after(1) is out of range [committed(2)]');
-    expect(() => log.commitTo(logIndex(9), 'told-by-leader')).toThrow('tocommit(9) is out of range [lastIndex(3)]');
+    expect(() => log.commitTo(logIndex(9), 'told-by-leader')).toThrow(
+      'tocommit(9) is out of range [lastIndex(3)]',
+    );
     expect(() => log.appliedTo(logIndex(3), 0)).toThrow(AssertionError);
   });
 });
@@ -126,29 +150,51 @@ describe('the log against a naive array', () => {
 describe('a log may not be asked', () => {
   it('for entries beyond its end, nor backwards', () => {
     const { log } = logOf([1, 1], [1]);
-    expect(() => log.slice(logIndex(1), logIndex(5), NO_LIMIT)).toThrow('entries [1, 5) out of bound [1, 3]');
-    expect(() => log.slice(logIndex(3), logIndex(2), NO_LIMIT)).toThrow('entries [3, 2) out of bound [1, 3]');
-    expect(() => log.unstable.slice(logIndex(2), logIndex(4))).toThrow('unstable entries [2, 4) asked for, there are [3, 4)');
-    expect(() => log.unstable.slice(logIndex(3), logIndex(5))).toThrow('unstable entries [3, 5) asked for, there are [3, 4)');
-    expect(() => log.unstable.slice(logIndex(4), logIndex(3))).toThrow('unstable entries [4, 3) asked for, there are [3, 4)');
+    expect(() => log.slice(logIndex(1), logIndex(5), NO_LIMIT)).toThrow(
+      'entries [1, 5) out of bound [1, 3]',
+    );
+    expect(() => log.slice(logIndex(3), logIndex(2), NO_LIMIT)).toThrow(
+      'entries [3, 2) out of bound [1, 3]',
+    );
+    expect(() => log.unstable.slice(logIndex(2), logIndex(4))).toThrow(
+      'unstable entries [2, 4) asked for, there are [3, 4)',
+    );
+    expect(() => log.unstable.slice(logIndex(3), logIndex(5))).toThrow(
+      'unstable entries [3, 5) asked for, there are [3, 4)',
+    );
+    expect(() => log.unstable.slice(logIndex(4), logIndex(3))).toThrow(
+      'unstable entries [4, 3) asked for, there are [3, 4)',
+    );
     expect(log.unstable.slice(logIndex(3), logIndex(4))).toEqual(entriesOf(3, [1]));
   });
 
   it('to go back: neither what is committed nor what is handed out or applied', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
-    expect(() => log.advanceCommit(logIndex(1))).toThrow('tocommit(1) is below what is committed(2)');
+    expect(() => log.advanceCommit(logIndex(1))).toThrow(
+      'tocommit(1) is below what is committed(2)',
+    );
     log.acceptApplying(logIndex(2), 8, true);
-    expect(() => log.acceptApplying(logIndex(1), 4, true)).toThrow('applying(1) is out of range [prevApplying(2), committed(2)]');
-    expect(() => log.acceptApplying(logIndex(3), 4, true)).toThrow('applying(3) is out of range [prevApplying(2), committed(2)]');
+    expect(() => log.acceptApplying(logIndex(1), 4, true)).toThrow(
+      'applying(1) is out of range [prevApplying(2), committed(2)]',
+    );
+    expect(() => log.acceptApplying(logIndex(3), 4, true)).toThrow(
+      'applying(3) is out of range [prevApplying(2), committed(2)]',
+    );
     log.appliedTo(logIndex(2), 8);
-    expect(() => log.appliedTo(logIndex(1), 4)).toThrow('applied(1) is out of range [prevApplied(2), committed(2)]');
-    expect(() => log.appliedTo(logIndex(3), 4)).toThrow('applied(3) is out of range [prevApplied(2), committed(2)]');
+    expect(() => log.appliedTo(logIndex(1), 4)).toThrow(
+      'applied(1) is out of range [prevApplied(2), committed(2)]',
+    );
+    expect(() => log.appliedTo(logIndex(3), 4)).toThrow(
+      'applied(3) is out of range [prevApplied(2), committed(2)]',
+    );
   });
 
   it('to append with a gap', () => {
     const { log } = logOf([1, 1], [1]);
-    expect(() => log.append(entriesOf(5, [1]))).toThrow('gap in the log: it ends at 3, appended from 5');
+    expect(() => log.append(entriesOf(5, [1]))).toThrow(
+      'gap in the log: it ends at 3, appended from 5',
+    );
     expect(log.append([])).toBe(3);
   });
 
@@ -158,10 +204,17 @@ describe('a log may not be asked', () => {
     expect([log.firstIndex(), log.lastIndex()]).toEqual([3, 4]);
     expect(log.term(logIndex(1))).toEqual({ ok: false, error: 'compacted' });
     expect(log.term(logIndex(2))).toEqual({ ok: true, value: 2 });
-    expect(log.slice(logIndex(2), logIndex(4), NO_LIMIT)).toEqual({ ok: false, error: 'compacted' });
+    expect(log.slice(logIndex(2), logIndex(4), NO_LIMIT)).toEqual({
+      ok: false,
+      error: 'compacted',
+    });
     expect(log.entriesFrom(logIndex(2), NO_LIMIT)).toEqual({ ok: false, error: 'compacted' });
     expect(log.entriesFrom(logIndex(5), NO_LIMIT)).toEqual({ ok: true, value: [] });
-    expect([log.matches(idOf(0, 1)), log.matches(idOf(2, 2)), log.matches(idOf(3, 2))]).toEqual([false, true, false]);
+    expect([log.matches(idOf(0, 1)), log.matches(idOf(2, 2)), log.matches(idOf(3, 2))]).toEqual([
+      false,
+      true,
+      false,
+    ]);
   });
 });
 
@@ -185,7 +238,10 @@ describe('a slice over the boundary of what is durable', () => {
     [6, 6, 99, []],
     [2, 6, NO_LIMIT, [2, 3, 4, 5]],
   ])('[%i, %i) in at most %i bytes is %o', (lo, hi, sizeMax, expected) => {
-    expect(log.slice(logIndex(lo), logIndex(hi), sizeMax)).toEqual({ ok: true, value: expected.map((index) => entry(1, index)) });
+    expect(log.slice(logIndex(lo), logIndex(hi), sizeMax)).toEqual({
+      ok: true,
+      value: expected.map((index) => entry(1, index)),
+    });
   });
 });
 
@@ -195,14 +251,20 @@ it('a slice never leaves out an entry that does not fit, to go on with a smaller
   const log = new RaftLog(storage, ignore, NO_LIMIT);
   log.append([entry(1, 3, 'b')]);
   const limit = entriesSize([entry(1, 1, 'a'), entry(1, 3, 'b')]);
-  expect(log.slice(logIndex(1), logIndex(4), limit)).toEqual({ ok: true, value: [entry(1, 1, 'a')] });
+  expect(log.slice(logIndex(1), logIndex(4), limit)).toEqual({
+    ok: true,
+    value: [entry(1, 1, 'a')],
+  });
 });
 
 describe('what the storage still has', () => {
   it('behind a snapshot that came is not shown', () => {
     const { log } = logOf([1, 1, 1]);
     log.restore(snapshotAt(5, 2, [1]));
-    expect(log.slice(logIndex(1), logIndex(3), NO_LIMIT)).toEqual({ ok: false, error: 'compacted' });
+    expect(log.slice(logIndex(1), logIndex(3), NO_LIMIT)).toEqual({
+      ok: false,
+      error: 'compacted',
+    });
     expect(log.term(logIndex(3))).toEqual({ ok: false, error: 'compacted' });
   });
 
@@ -211,7 +273,10 @@ describe('what the storage still has', () => {
     log.append(entriesOf(2, [2]));
     expect(log.lastIndex()).toBe(2);
     expect(log.term(logIndex(3))).toEqual({ ok: false, error: 'unavailable' });
-    expect(log.entriesFrom(logIndex(1), NO_LIMIT)).toEqual({ ok: true, value: [entry(1, 1), entry(2, 2)] });
+    expect(log.entriesFrom(logIndex(1), NO_LIMIT)).toEqual({
+      ok: true,
+      value: [entry(1, 1), entry(2, 2)],
+    });
   });
 
   it('must be what it said: a storage that loses entries or terms is an assertion', () => {
@@ -229,13 +294,19 @@ describe('what the storage still has', () => {
       return new RaftLog({ ...base, ...changed }, ignore, NO_LIMIT);
     };
     const lost = faulty({ entries: () => ({ ok: false, error: 'unavailable' }) });
-    expect(() => lost.entriesFrom(logIndex(2), NO_LIMIT)).toThrow('entries [2, 4) are unavailable from the storage');
+    expect(() => lost.entriesFrom(logIndex(2), NO_LIMIT)).toThrow(
+      'entries [2, 4) are unavailable from the storage',
+    );
     const compacted = faulty({ entries: () => ({ ok: false, error: 'compacted' }) });
     expect(compacted.entriesFrom(logIndex(2), NO_LIMIT)).toEqual({ ok: false, error: 'compacted' });
-    expect(() => faulty({ term: () => ({ ok: false, error: 'unavailable' }) }).lastId()).toThrow('the last entry 3 has no term');
+    expect(() => faulty({ term: () => ({ ok: false, error: 'unavailable' }) }).lastId()).toThrow(
+      'the last entry 3 has no term',
+    );
     const early = new RaftLog(storage, ignore, NO_LIMIT);
     early.commitTo(logIndex(3), 'told-by-leader');
     storage.compact(logIndex(2));
-    expect(() => early.nextCommitted(true)).toThrow('entries from 1 on are committed and not applied, but compacted');
+    expect(() => early.nextCommitted(true)).toThrow(
+      'entries from 1 on are committed and not applied, but compacted',
+    );
   });
 });

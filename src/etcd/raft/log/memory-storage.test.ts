@@ -24,13 +24,21 @@ describe('an empty storage', () => {
     expect(storage.term(logIndex(0))).toEqual({ ok: true, value: 0 });
     expect(storage.term(logIndex(1))).toEqual({ ok: false, error: 'unavailable' });
     expect(storage.snapshot()).toBe(EMPTY_SNAPSHOT);
-    expect(storage.initialState()).toEqual({ hardState: EMPTY_HARD_STATE, confState: EMPTY_SNAPSHOT.confState });
-    expect(storage.entries(logIndex(1), logIndex(1), NO_LIMIT)).toEqual({ ok: false, error: 'unavailable' });
+    expect(storage.initialState()).toEqual({
+      hardState: EMPTY_HARD_STATE,
+      confState: EMPTY_SNAPSHOT.confState,
+    });
+    expect(storage.entries(logIndex(1), logIndex(1), NO_LIMIT)).toEqual({
+      ok: false,
+      error: 'unavailable',
+    });
   });
 
   it('takes entries that do not begin at 1 for a gap', () => {
     const storage = new MemoryStorage();
-    expect(() => storage.append(entriesOf(2, [1]))).toThrow('gap in the log: it ends at 0, appended from 2');
+    expect(() => storage.append(entriesOf(2, [1]))).toThrow(
+      'gap in the log: it ends at 0, appended from 2',
+    );
     storage.append([]);
     expect(storage.lastIndex()).toBe(0);
   });
@@ -68,7 +76,9 @@ describe('entries', () => {
   });
 
   it('beyond the end may not be asked', () => {
-    expect(() => compactedAt3().entries(logIndex(4), logIndex(8), NO_LIMIT)).toThrow('entries up to 8 asked for, the log ends at 6');
+    expect(() => compactedAt3().entries(logIndex(4), logIndex(8), NO_LIMIT)).toThrow(
+      'entries up to 8 asked for, the log ends at 6',
+    );
   });
 });
 
@@ -84,11 +94,16 @@ describe('appending', () => {
   ])('%s', (_name, from, terms, expected) => {
     const storage = compactedAt3();
     storage.append(entriesOf(from, terms));
-    expect(storage.state().entries.map((at) => [at.index, at.term])).toEqual([[3, 3], ...expected.map((at, i) => [4 + i, at])]);
+    expect(storage.state().entries.map((at) => [at.index, at.term])).toEqual([
+      [3, 3],
+      ...expected.map((at, i) => [4 + i, at]),
+    ]);
   });
 
   it('with a gap is an assertion', () => {
-    expect(() => compactedAt3().append(entriesOf(8, [9]))).toThrow('gap in the log: it ends at 6, appended from 8');
+    expect(() => compactedAt3().append(entriesOf(8, [9]))).toThrow(
+      'gap in the log: it ends at 6, appended from 8',
+    );
   });
 });
 
@@ -98,7 +113,11 @@ describe('compaction', () => {
     expect(storage.compact(logIndex(5))).toBeUndefined();
     expect(storage.state().entries).toEqual([entry(5, 5), entry(6, 6)]);
     expect(storage.compact(logIndex(6))).toBeUndefined();
-    expect([storage.firstIndex(), storage.lastIndex(), storage.term(logIndex(6))]).toEqual([7, 6, { ok: true, value: 6 }]);
+    expect([storage.firstIndex(), storage.lastIndex(), storage.term(logIndex(6))]).toEqual([
+      7,
+      6,
+      { ok: true, value: 6 },
+    ]);
     expect(storage.compact(logIndex(6))).toBe('compacted');
     expect(() => storage.compact(logIndex(7))).toThrow('compaction at 7, the log ends at 6');
   });
@@ -107,21 +126,34 @@ describe('compaction', () => {
     const storage = new MemoryStorage();
     storage.append([entry(1, 1, 'data')]);
     storage.compact(logIndex(1));
-    expect(storage.state().entries).toEqual([{ type: 'EntryNormal', term: term(1), index: 1, data: EMPTY_BYTES }]);
+    expect(storage.state().entries).toEqual([
+      { type: 'EntryNormal', term: term(1), index: 1, data: EMPTY_BYTES },
+    ]);
   });
 });
 
 describe('snapshots', () => {
   it('are made of what is in the log, forward only, and leave the log', () => {
     const storage = compactedAt3();
-    expect(storage.createSnapshot(logIndex(2), undefined, EMPTY_BYTES)).toEqual({ ok: false, error: 'compacted' });
-    expect(() => storage.createSnapshot(logIndex(7), undefined, EMPTY_BYTES)).toThrow('snapshot at 7, the log ends at 6');
+    expect(storage.createSnapshot(logIndex(2), undefined, EMPTY_BYTES)).toEqual({
+      ok: false,
+      error: 'compacted',
+    });
+    expect(() => storage.createSnapshot(logIndex(7), undefined, EMPTY_BYTES)).toThrow(
+      'snapshot at 7, the log ends at 6',
+    );
     const made = storage.createSnapshot(logIndex(6), confState([1, 2]), Uint8Array.of(7));
-    expect(made).toEqual({ ok: true, value: { index: 6, term: 6, confState: confState([1, 2]), data: Uint8Array.of(7) } });
+    expect(made).toEqual({
+      ok: true,
+      value: { index: 6, term: 6, confState: confState([1, 2]), data: Uint8Array.of(7) },
+    });
     expect(storage.snapshot()).toEqual(made.ok && made.value);
     expect(storage.lastIndex()).toBe(6);
     for (const old of [5, 6])
-      expect(storage.createSnapshot(logIndex(old), undefined, EMPTY_BYTES)).toEqual({ ok: false, error: 'snapshot-out-of-date' });
+      expect(storage.createSnapshot(logIndex(old), undefined, EMPTY_BYTES)).toEqual({
+        ok: false,
+        error: 'snapshot-out-of-date',
+      });
   });
 
   it('that come replace everything, unless a newer one is there', () => {
@@ -147,6 +179,8 @@ describe('a storage', () => {
 
   it("says etcd's words for a refusal", () => {
     expect(storageErrorText('compacted')).toBe('requested index is unavailable due to compaction');
-    expect(storageErrorText('snapshot-out-of-date')).toBe('requested index is older than the existing snapshot');
+    expect(storageErrorText('snapshot-out-of-date')).toBe(
+      'requested index is older than the existing snapshot',
+    );
   });
 });

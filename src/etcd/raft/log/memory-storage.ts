@@ -9,17 +9,36 @@ import { assert } from '#base/assert.ts';
 import { logIndex, term, type LogIndex, type Term } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { limitEntries, type Entry } from '#etcd/raft/log/entry.ts';
-import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT, type ConfState, type HardState, type Snapshot } from '#etcd/raft/state.ts';
-import { COMPACTED, storageValue, UNAVAILABLE, type Storage, type StorageResult } from '#etcd/raft/log/storage.ts';
+import {
+  EMPTY_HARD_STATE,
+  EMPTY_SNAPSHOT,
+  type ConfState,
+  type HardState,
+  type Snapshot,
+} from '#etcd/raft/state.ts';
+import {
+  COMPACTED,
+  storageValue,
+  UNAVAILABLE,
+  type Storage,
+  type StorageResult,
+} from '#etcd/raft/log/storage.ts';
 
 /** Why a change of the storage is refused, in etcd's words (`storageErrorText`). */
 export type MemoryStorageError = 'compacted' | 'snapshot-out-of-date';
 
 /** etcd's words for a refusal. */
 export const storageErrorText = (error: MemoryStorageError): string =>
-  error === 'compacted' ? 'requested index is unavailable due to compaction' : 'requested index is older than the existing snapshot';
+  error === 'compacted'
+    ? 'requested index is unavailable due to compaction'
+    : 'requested index is older than the existing snapshot';
 
-const dummy = (index: LogIndex, entryTerm: Term): Entry => ({ type: 'EntryNormal', term: entryTerm, index, data: EMPTY_BYTES });
+const dummy = (index: LogIndex, entryTerm: Term): Entry => ({
+  type: 'EntryNormal',
+  term: entryTerm,
+  index,
+  data: EMPTY_BYTES,
+});
 
 /** Everything that a {@link MemoryStorage} holds, for checkpoints. */
 export interface MemoryStorageState {
@@ -72,7 +91,10 @@ export class MemoryStorage implements Storage {
   entries(lo: LogIndex, hi: LogIndex, sizeMax: number): StorageResult<readonly Entry[]> {
     const offset = this.#offset();
     if (lo <= offset) return COMPACTED;
-    assert(hi <= this.lastIndex() + 1, () => `entries up to ${hi} asked for, the log ends at ${this.lastIndex()}`);
+    assert(
+      hi <= this.lastIndex() + 1,
+      () => `entries up to ${hi} asked for, the log ends at ${this.lastIndex()}`,
+    );
     if (this.#entries.length === 1) return UNAVAILABLE;
     return storageValue(limitEntries(this.#entries.slice(lo - offset, hi - offset), sizeMax));
   }
@@ -106,10 +128,18 @@ export class MemoryStorage implements Storage {
     data: Bytes,
   ): StorageResult<Snapshot> | { readonly ok: false; readonly error: 'snapshot-out-of-date' } {
     if (index <= this.#snapshot.index) return { ok: false, error: 'snapshot-out-of-date' };
-    assert(index <= this.lastIndex(), () => `snapshot at ${index}, the log ends at ${this.lastIndex()}`);
+    assert(
+      index <= this.lastIndex(),
+      () => `snapshot at ${index}, the log ends at ${this.lastIndex()}`,
+    );
     const at = this.term(index);
     if (!at.ok) return at;
-    this.#snapshot = { index, term: at.value, confState: confState ?? this.#snapshot.confState, data };
+    this.#snapshot = {
+      index,
+      term: at.value,
+      confState: confState ?? this.#snapshot.confState,
+      data,
+    };
     return storageValue(this.#snapshot);
   }
 
@@ -117,7 +147,10 @@ export class MemoryStorage implements Storage {
   compact(index: LogIndex): MemoryStorageError | undefined {
     const offset = this.#offset();
     if (index <= offset) return 'compacted';
-    assert(index <= this.lastIndex(), () => `compaction at ${index}, the log ends at ${this.lastIndex()}`);
+    assert(
+      index <= this.lastIndex(),
+      () => `compaction at ${index}, the log ends at ${this.lastIndex()}`,
+    );
     const at = this.#entries[index - offset];
     this.#entries = [dummy(index, at?.term ?? term(0)), ...this.#entries.slice(index - offset + 1)];
     return undefined;
@@ -131,9 +164,13 @@ export class MemoryStorage implements Storage {
     const first = entries[0];
     const last = entries.at(-1);
     if (first === undefined || last === undefined || last.index < this.firstIndex()) return;
-    const cut = first.index < this.firstIndex() ? entries.slice(this.firstIndex() - first.index) : entries;
+    const cut =
+      first.index < this.firstIndex() ? entries.slice(this.firstIndex() - first.index) : entries;
     const at = Math.max(first.index, this.firstIndex()) - this.#offset();
-    assert(at <= this.#entries.length, () => `gap in the log: it ends at ${this.lastIndex()}, appended from ${first.index}`);
+    assert(
+      at <= this.#entries.length,
+      () => `gap in the log: it ends at ${this.lastIndex()}, appended from ${first.index}`,
+    );
     if (at < this.#entries.length) this.#entries.length = at;
     for (const entry of cut) this.#entries.push(entry);
   }

@@ -11,7 +11,13 @@ import { logIndex, term as termOf, type LogIndex, type Term } from '#base/brand.
 import { entriesSize, limitEntries, type Entry, type EntryId } from '#etcd/raft/log/entry.ts';
 import type { EventSink } from '#etcd/raft/event.ts';
 import type { Snapshot } from '#etcd/raft/state.ts';
-import { COMPACTED, storageValue, UNAVAILABLE, type Storage, type StorageResult } from '#etcd/raft/log/storage.ts';
+import {
+  COMPACTED,
+  storageValue,
+  UNAVAILABLE,
+  type Storage,
+  type StorageResult,
+} from '#etcd/raft/log/storage.ts';
 import { Unstable } from '#etcd/raft/log/unstable.ts';
 
 const NO_INDEX = logIndex(0);
@@ -91,15 +97,28 @@ export class RaftLog {
    * Takes over a leader's entries after `previous` (paper §5.3), unless the log does not have that entry.
    * @returns the index of the last one of them, undefined if `previous` does not match
    */
-  maybeAppend(previous: EntryId, entries: readonly Entry[], leaderCommit: LogIndex): LogIndex | undefined {
+  maybeAppend(
+    previous: EntryId,
+    entries: readonly Entry[],
+    leaderCommit: LogIndex,
+  ): LogIndex | undefined {
     if (!this.matches(previous)) return undefined;
     const last = logIndex(previous.index + entries.length);
     const conflict = this.findConflict(entries);
     if (conflict !== NO_INDEX) {
-      assert(conflict > this.committed, () => `entry ${conflict} conflict with committed entry [committed(${this.committed})]`);
+      assert(
+        conflict > this.committed,
+        () => `entry ${conflict} conflict with committed entry [committed(${this.committed})]`,
+      );
       const news = entries.slice(conflict - previous.index - 1);
       this.append(news);
-      this.#emit({ type: 'entries-appended', first: conflict, last, term: news.at(-1)?.term ?? NO_TERM, proposed: false });
+      this.#emit({
+        type: 'entries-appended',
+        first: conflict,
+        last,
+        term: news.at(-1)?.term ?? NO_TERM,
+        proposed: false,
+      });
     }
     this.commitTo(minIndex(leaderCommit, last), 'told-by-leader');
     return last;
@@ -109,7 +128,10 @@ export class RaftLog {
   append(entries: readonly Entry[]): LogIndex {
     const first = entries[0];
     if (first === undefined) return this.lastIndex();
-    assert(first.index > this.committed, () => `after(${first.index - 1}) is out of range [committed(${this.committed})]`);
+    assert(
+      first.index > this.committed,
+      () => `after(${first.index - 1}) is out of range [committed(${this.committed})]`,
+    );
     this.unstable.truncateAndAppend(entries);
     return this.lastIndex();
   }
@@ -119,7 +141,12 @@ export class RaftLog {
     for (const entry of entries) {
       if (this.matches(entry)) continue;
       if (entry.index <= this.lastIndex()) {
-        this.#emit({ type: 'conflict-found', index: entry.index, existingTerm: this.termOrZero(entry.index), conflictingTerm: entry.term });
+        this.#emit({
+          type: 'conflict-found',
+          index: entry.index,
+          existingTerm: this.termOrZero(entry.index),
+          conflictingTerm: entry.term,
+        });
       }
       return entry.index;
     }
@@ -149,10 +176,14 @@ export class RaftLog {
 
   /** As {@link commitTo}, for a leader that counted a quorum: the caller tells of it. */
   advanceCommit(index: LogIndex): void {
-    assert(index >= this.committed, () => `tocommit(${index}) is below what is committed(${this.committed})`);
+    assert(
+      index >= this.committed,
+      () => `tocommit(${index}) is below what is committed(${this.committed})`,
+    );
     assert(
       index <= this.lastIndex(),
-      () => `tocommit(${index}) is out of range [lastIndex(${this.lastIndex()})]. Was the raft log corrupted, truncated, or lost?`,
+      () =>
+        `tocommit(${index}) is out of range [lastIndex(${this.lastIndex()})]. Was the raft log corrupted, truncated, or lost?`,
     );
     this.committed = index;
   }
@@ -164,7 +195,9 @@ export class RaftLog {
 
   /** Up to where entries may be applied: all that is committed, or only what of it is durable. */
   #appliableIndex(allowUnstable: boolean): LogIndex {
-    return allowUnstable ? this.committed : minIndex(this.committed, logIndex(this.unstable.offset - 1));
+    return allowUnstable
+      ? this.committed
+      : minIndex(this.committed, logIndex(this.unstable.offset - 1));
   }
 
   /** True if {@link nextCommitted} is not empty. */
@@ -177,9 +210,20 @@ export class RaftLog {
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return [];
     const sizeMax = this.#applyingSizeMax - this.applyingSize;
-    assert(sizeMax > 0, () => `applying ${this.applyingSize} of at most ${this.#applyingSizeMax} bytes without a pause`);
-    const entries = this.slice(logIndex(this.applying + 1), logIndex(this.#appliableIndex(allowUnstable) + 1), sizeMax);
-    assert(entries.ok, () => `entries from ${this.applying + 1} on are committed and not applied, but compacted`);
+    assert(
+      sizeMax > 0,
+      () =>
+        `applying ${this.applyingSize} of at most ${this.#applyingSizeMax} bytes without a pause`,
+    );
+    const entries = this.slice(
+      logIndex(this.applying + 1),
+      logIndex(this.#appliableIndex(allowUnstable) + 1),
+      sizeMax,
+    );
+    assert(
+      entries.ok,
+      () => `entries from ${this.applying + 1} on are committed and not applied, but compacted`,
+    );
     return entries.value;
   }
 
@@ -187,19 +231,22 @@ export class RaftLog {
   acceptApplying(index: LogIndex, size: number, allowUnstable: boolean): void {
     assert(
       index >= this.applying && index <= this.committed,
-      () => `applying(${index}) is out of range [prevApplying(${this.applying}), committed(${this.committed})]`,
+      () =>
+        `applying(${index}) is out of range [prevApplying(${this.applying}), committed(${this.committed})]`,
     );
     this.applying = index;
     this.applyingSize += size;
     // What is not taken because of the limit must wait, or a little room would bring many small pages.
-    this.applyingPaused = this.applyingSize >= this.#applyingSizeMax || index < this.#appliableIndex(allowUnstable);
+    this.applyingPaused =
+      this.applyingSize >= this.#applyingSizeMax || index < this.#appliableIndex(allowUnstable);
   }
 
   /** The application reported everything up to `index` as applied; `size` bytes of it were handed out. */
   appliedTo(index: LogIndex, size: number): void {
     assert(
       index <= this.committed && index >= this.applied,
-      () => `applied(${index}) is out of range [prevApplied(${this.applied}), committed(${this.committed})]`,
+      () =>
+        `applied(${index}) is out of range [prevApplied(${this.applied}), committed(${this.committed})]`,
     );
     if (index > this.applied) this.#emit({ type: 'applied', index });
     this.applied = index;
@@ -225,7 +272,13 @@ export class RaftLog {
     const previous = this.committed;
     this.committed = snapshot.index;
     unstable.restore(snapshot);
-    this.#emit({ type: 'commit-advanced', previous, index: snapshot.index, reason: 'snapshot', acks: [] });
+    this.#emit({
+      type: 'commit-advanced',
+      previous,
+      index: snapshot.index,
+      reason: 'snapshot',
+      acks: [],
+    });
   }
 
   /** Entries from `lo` to the end, within the size limit but at least one; none if `lo` is just after the end. */
@@ -235,14 +288,20 @@ export class RaftLog {
 
   /** Entries in [lo, hi), within the size limit but at least one. */
   slice(lo: LogIndex, hi: LogIndex, sizeMax: number): StorageResult<readonly Entry[]> {
-    assert(lo <= hi && hi <= this.lastIndex() + 1, () => `entries [${lo}, ${hi}) out of bound [${this.firstIndex()}, ${this.lastIndex()}]`);
+    assert(
+      lo <= hi && hi <= this.lastIndex() + 1,
+      () => `entries [${lo}, ${hi}) out of bound [${this.firstIndex()}, ${this.lastIndex()}]`,
+    );
     if (lo < this.firstIndex()) return COMPACTED;
     const { offset } = this.unstable;
     if (lo >= offset) return storageValue(limitEntries(this.unstable.slice(lo, hi), sizeMax));
     const cut = minIndex(hi, offset);
     const stable = this.storage.entries(lo, cut, sizeMax);
     if (!stable.ok) {
-      assert(stable.error === 'compacted', () => `entries [${lo}, ${cut}) are unavailable from the storage`);
+      assert(
+        stable.error === 'compacted',
+        () => `entries [${lo}, ${cut}) are unavailable from the storage`,
+      );
       return stable;
     }
     // A page that the storage cut short is full.

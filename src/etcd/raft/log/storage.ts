@@ -8,7 +8,9 @@ import type { ConfState, HardState, Snapshot } from '#etcd/raft/state.ts';
 export type StorageError = 'compacted' | 'unavailable';
 
 /** A value, or the reason why there is none. */
-export type StorageResult<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: StorageError };
+export type StorageResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: StorageError };
 
 export const storageValue = <T>(value: T): StorageResult<T> => ({ ok: true, value });
 export const COMPACTED: StorageResult<never> = { ok: false, error: 'compacted' };

@@ -6,7 +6,10 @@ import { Unstable } from '#etcd/raft/log/unstable.ts';
 import { entriesOf, snapshotAt } from '#etcd/raft/testing/build.ts';
 
 const ignore = (): void => {};
-const idOf = (at: number, index: number): { readonly term: Entry['term']; readonly index: Entry['index'] } => ({
+const idOf = (
+  at: number,
+  index: number,
+): { readonly term: Entry['term']; readonly index: Entry['index'] } => ({
   term: term(at),
   index: logIndex(index),
 });
@@ -60,10 +63,17 @@ describe('unstable entries', () => {
 
   it('that are not there have no first, last or term', () => {
     const unstable = new Unstable(logIndex(5), ignore);
-    expect([unstable.firstIndex(), unstable.lastIndex(), unstable.term(logIndex(4)), unstable.term(logIndex(5))]).toEqual(
-      Array.from({ length: 4 }),
-    );
-    expect([unstable.hasNextEntries(), unstable.nextEntries(), unstable.nextSnapshot()]).toEqual([false, [], undefined]);
+    expect([
+      unstable.firstIndex(),
+      unstable.lastIndex(),
+      unstable.term(logIndex(4)),
+      unstable.term(logIndex(5)),
+    ]).toEqual(Array.from({ length: 4 }));
+    expect([unstable.hasNextEntries(), unstable.nextEntries(), unstable.nextSnapshot()]).toEqual([
+      false,
+      [],
+      undefined,
+    ]);
     unstable.stableSnapshotTo(logIndex(4));
     unstable.truncateAndAppend([]);
     expect(unstable.slice(logIndex(5), logIndex(5))).toEqual([]);
@@ -74,9 +84,16 @@ describe('unstable entries', () => {
     unstable.truncateAndAppend(entriesOf(5, [2, 2, 2]));
     unstable.stableTo(idOf(1, 7));
     expect(unstable.entries).toHaveLength(3);
-    expect(events.at(-1)).toEqual({ type: 'stable-entry-mismatched', index: 7, term: 1, unstableTerm: 2 });
+    expect(events.at(-1)).toEqual({
+      type: 'stable-entry-mismatched',
+      index: 7,
+      term: 1,
+      unstableTerm: 2,
+    });
     unstable.stableTo(idOf(2, 6));
-    expect([unstable.offset, unstable.entries.length, unstable.offsetInProgress]).toEqual([7, 1, 7]);
+    expect([unstable.offset, unstable.entries.length, unstable.offsetInProgress]).toEqual([
+      7, 1, 7,
+    ]);
     unstable.stableTo(idOf(2, 6));
     expect(events.at(-1)).toEqual({ type: 'stable-entry-missing', index: 6 });
   });

@@ -94,7 +94,12 @@ export class Unstable {
     } else if (id.index < this.offset) {
       this.#emit({ type: 'stable-entry-in-snapshot', index: id.index });
     } else if (term !== id.term) {
-      this.#emit({ type: 'stable-entry-mismatched', index: id.index, term: id.term, unstableTerm: term });
+      this.#emit({
+        type: 'stable-entry-mismatched',
+        index: id.index,
+        term: id.term,
+        unstableTerm: term,
+      });
     } else {
       this.entries = this.entries.slice(id.index + 1 - this.offset);
       this.offset = logIndex(id.index + 1);
@@ -135,7 +140,8 @@ export class Unstable {
       this.#emit({ type: 'unstable-truncated', index: from });
       assert(
         from < this.offset + this.entries.length,
-        () => `gap in the log: it ends at ${this.offset + this.entries.length - 1}, appended from ${from}`,
+        () =>
+          `gap in the log: it ends at ${this.offset + this.entries.length - 1}, appended from ${from}`,
       );
       this.entries = [...this.entries.slice(0, from - this.offset), ...entries];
       // What was being written from here on is void: it must be handed out again.

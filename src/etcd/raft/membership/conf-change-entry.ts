@@ -46,7 +46,12 @@ export type ConfChange = ConfChangeV1 | ConfChangeV2;
  * The change that leaves a joint configuration. (One that the core proposes by itself has no data at all and reads the
  * same.)
  */
-export const LEAVE_JOINT: ConfChangeV2 = { version: 2, transition: 'auto', changes: [], context: EMPTY_BYTES };
+export const LEAVE_JOINT: ConfChangeV2 = {
+  version: 2,
+  transition: 'auto',
+  changes: [],
+  context: EMPTY_BYTES,
+};
 
 /** What a change asks for. */
 export type ConfChangePlan =
@@ -71,11 +76,17 @@ export function planOf(change: ConfChangeV2): ConfChangePlan {
   return { type: 'simple' };
 }
 
-const TYPES: readonly ConfChangeType[] = ['add-node', 'remove-node', 'update-node', 'add-learner-node'];
+const TYPES: readonly ConfChangeType[] = [
+  'add-node',
+  'remove-node',
+  'update-node',
+  'add-learner-node',
+];
 const TRANSITIONS: readonly ConfChangeTransition[] = ['auto', 'joint-implicit', 'joint-explicit'];
 
 /** The entry type that carries the change. */
-export const confChangeEntryType = (change: ConfChange): EntryType => (change.version === 1 ? 'EntryConfChange' : 'EntryConfChangeV2');
+export const confChangeEntryType = (change: ConfChange): EntryType =>
+  change.version === 1 ? 'EntryConfChange' : 'EntryConfChangeV2';
 
 /** A change as an entry's data. */
 export function encodeConfChange(change: ConfChange): Bytes {
@@ -105,7 +116,10 @@ export function encodeConfChange(change: ConfChange): Bytes {
  * Reads an entry's data.
  * @throws DecodeError if the data is malformed or names an unknown type or transition
  */
-export function decodeConfChange(type: 'EntryConfChange' | 'EntryConfChangeV2', data: Bytes): ConfChange {
+export function decodeConfChange(
+  type: 'EntryConfChange' | 'EntryConfChangeV2',
+  data: Bytes,
+): ConfChange {
   return type === 'EntryConfChange' ? decodeV1(data) : decodeV2(data);
 }
 

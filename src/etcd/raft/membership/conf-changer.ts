@@ -6,7 +6,11 @@
 import { assert } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { isJoint, sortedIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
-import { planOf, type ConfChangeSingle, type ConfChangeV2 } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  planOf,
+  type ConfChangeSingle,
+  type ConfChangeV2,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
 
 /** Why a change is refused; see {@link confChangeErrorText}. */
@@ -58,7 +62,8 @@ function finish(draft: Draft, autoLeave: boolean): ConfChangeOutcome {
   for (const id of draft.learners) {
     assert(!draft.voters.has(id) && !draft.outgoing.has(id), () => `learner ${id} is also a voter`);
   }
-  for (const id of draft.learnersNext) assert(draft.outgoing.has(id), () => `next learner ${id} is not in the outgoing half`);
+  for (const id of draft.learnersNext)
+    assert(draft.outgoing.has(id), () => `next learner ${id} is not in the outgoing half`);
   const config: Configuration = {
     voters: sortedIds(draft.voters),
     outgoing: sortedIds(draft.outgoing),
@@ -69,7 +74,8 @@ function finish(draft: Draft, autoLeave: boolean): ConfChangeOutcome {
   return { ok: true, config, fresh: draft.fresh };
 }
 
-const isKnown = (draft: Draft, id: NodeId): boolean => draft.voters.has(id) || draft.outgoing.has(id) || draft.learners.has(id);
+const isKnown = (draft: Draft, id: NodeId): boolean =>
+  draft.voters.has(id) || draft.outgoing.has(id) || draft.learners.has(id);
 
 function addVoter(draft: Draft, id: NodeId): void {
   if (!isKnown(draft, id)) draft.fresh.add(id);
@@ -94,7 +100,10 @@ function removeNode(draft: Draft, id: NodeId): void {
   draft.fresh.delete(id);
 }
 
-function applyOperations(draft: Draft, changes: readonly ConfChangeSingle[]): ConfChangeError | undefined {
+function applyOperations(
+  draft: Draft,
+  changes: readonly ConfChangeSingle[],
+): ConfChangeError | undefined {
   for (const { type, nodeId } of changes) {
     if (nodeId === NO_NODE) continue; // etcd replaces a refused change by one of node 0
     if (type === 'add-node') addVoter(draft, nodeId);
@@ -113,7 +122,10 @@ function symmetricDifference(a: ReadonlySet<NodeId>, b: ReadonlySet<NodeId>): nu
 }
 
 /** Changes at most one voter, so that old and new majorities overlap by themselves (dissertation §4.1). */
-export function simpleChange(config: Configuration, changes: readonly ConfChangeSingle[]): ConfChangeOutcome {
+export function simpleChange(
+  config: Configuration,
+  changes: readonly ConfChangeSingle[],
+): ConfChangeOutcome {
   if (isJoint(config)) return refuse('simple-while-joint');
   const draft = draftOf(config);
   const error = applyOperations(draft, changes);
@@ -124,7 +136,11 @@ export function simpleChange(config: Configuration, changes: readonly ConfChange
 }
 
 /** Makes the present voters the outgoing half and applies the operations to the incoming one. */
-export function enterJoint(config: Configuration, autoLeave: boolean, changes: readonly ConfChangeSingle[]): ConfChangeOutcome {
+export function enterJoint(
+  config: Configuration,
+  autoLeave: boolean,
+  changes: readonly ConfChangeSingle[],
+): ConfChangeOutcome {
   if (isJoint(config)) return refuse('already-joint');
   if (config.voters.length === 0) return refuse('zero-voter-joint');
   const draft = draftOf(config);
@@ -144,16 +160,24 @@ export function leaveJoint(config: Configuration): ConfChangeOutcome {
 }
 
 /** Carries out a change in the way that it asks for. */
-export function changeConfiguration(config: Configuration, change: ConfChangeV2): ConfChangeOutcome {
+export function changeConfiguration(
+  config: Configuration,
+  change: ConfChangeV2,
+): ConfChangeOutcome {
   const plan = planOf(change);
   if (plan.type === 'leave-joint') return leaveJoint(config);
-  return plan.type === 'enter-joint' ? enterJoint(config, plan.autoLeave, change.changes) : simpleChange(config, change.changes);
+  return plan.type === 'enter-joint'
+    ? enterJoint(config, plan.autoLeave, change.changes)
+    : simpleChange(config, change.changes);
 }
 
 /** The configuration that a snapshot or the storage describes. @throws AssertionError if it contradicts itself */
 export function restoreConfiguration(state: ConfState): Configuration {
   const voters = state.voters.length + state.votersOutgoing.length;
-  assert(voters > 0 || state.learners.length === 0, () => `${state.learners.length} learners and ${voters} voters`);
+  assert(
+    voters > 0 || state.learners.length === 0,
+    () => `${state.learners.length} learners and ${voters} voters`,
+  );
   const outcome = finish(
     {
       voters: new Set(state.voters),

@@ -13,11 +13,20 @@ import type { ConfState } from '#etcd/raft/state.ts';
 import { confState } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-const JOINT: Configuration = { ...EMPTY_CONFIGURATION, voters: [1, 4].map(id), outgoing: [1, 2].map(id), learners: [3].map(id) };
+const JOINT: Configuration = {
+  ...EMPTY_CONFIGURATION,
+  voters: [1, 4].map(id),
+  outgoing: [1, 2].map(id),
+  learners: [3].map(id),
+};
 
 describe('a configuration', () => {
   it('compares ids as numbers', () => {
-    expect([compareIds(id(2), id(10)), compareIds(id(10), id(2)), compareIds(id(2), id(2))]).toEqual([-1, 1, 0]);
+    expect([
+      compareIds(id(2), id(10)),
+      compareIds(id(10), id(2)),
+      compareIds(id(2), id(2)),
+    ]).toEqual([-1, 1, 0]);
   });
 
   it('names the voters of both halves once each, in order', () => {
@@ -27,8 +36,19 @@ describe('a configuration', () => {
   });
 
   it('is the same as another that says the same in another order, and as no other', () => {
-    const state: ConfState = { ...confState([1, 2, 3], [4]), votersOutgoing: [1, 2, 5].map(id), learnersNext: [id(5)], autoLeave: true };
-    expect(isSameConfState(state, { ...state, voters: [3, 1, 2].map(id), votersOutgoing: [5, 2, 1].map(id) })).toBe(true);
+    const state: ConfState = {
+      ...confState([1, 2, 3], [4]),
+      votersOutgoing: [1, 2, 5].map(id),
+      learnersNext: [id(5)],
+      autoLeave: true,
+    };
+    expect(
+      isSameConfState(state, {
+        ...state,
+        voters: [3, 1, 2].map(id),
+        votersOutgoing: [5, 2, 1].map(id),
+      }),
+    ).toBe(true);
     const others: readonly Partial<ConfState>[] = [
       { voters: [1, 2].map(id) },
       { voters: [1, 2, 3, 4].map(id) },

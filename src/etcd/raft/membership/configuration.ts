@@ -21,7 +21,13 @@ export interface Configuration {
   readonly autoLeave: boolean;
 }
 
-export const EMPTY_CONFIGURATION: Configuration = { voters: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
+export const EMPTY_CONFIGURATION: Configuration = {
+  voters: [],
+  outgoing: [],
+  learners: [],
+  learnersNext: [],
+  autoLeave: false,
+};
 
 /** Ascending order of ids. */
 export const compareIds = (a: NodeId, b: NodeId): number => (a < b ? -1 : a > b ? 1 : 0);
@@ -33,10 +39,12 @@ export const sortedIds = (ids: Iterable<NodeId>): NodeId[] => [...new Set(ids)].
 export const isJoint = (config: Configuration): boolean => config.outgoing.length > 0;
 
 /** True if `id` votes in either half. */
-export const isVoter = (config: Configuration, id: NodeId): boolean => config.voters.includes(id) || config.outgoing.includes(id);
+export const isVoter = (config: Configuration, id: NodeId): boolean =>
+  config.voters.includes(id) || config.outgoing.includes(id);
 
 /** True if `id` receives the log without a vote. One that only becomes a learner later is not one yet. */
-export const isLearner = (config: Configuration, id: NodeId): boolean => config.learners.includes(id);
+export const isLearner = (config: Configuration, id: NodeId): boolean =>
+  config.learners.includes(id);
 
 /** The voters of both halves, ascending. */
 export const voterIds = (config: Configuration): readonly NodeId[] =>
@@ -47,7 +55,8 @@ export const trackedIds = (config: Configuration): readonly NodeId[] =>
   sortedIds([...config.voters, ...config.outgoing, ...config.learners]);
 
 /** True if `id` is one of {@link trackedIds}. */
-export const isTracked = (config: Configuration, id: NodeId): boolean => isVoter(config, id) || isLearner(config, id);
+export const isTracked = (config: Configuration, id: NodeId): boolean =>
+  isVoter(config, id) || isLearner(config, id);
 
 /** The configuration in the form that snapshots carry. */
 export const toConfState = (config: Configuration): ConfState => ({

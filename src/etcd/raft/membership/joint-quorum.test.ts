@@ -9,7 +9,13 @@ import { AssertionError } from '#base/assert.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { parseChanges } from '#etcd/raft/membership/conf-change-entry.ts';
 import { InvariantChecker } from '#etcd/raft/testing/invariants.ts';
-import { isFound, jointText, playJoint, shortened, stepsOf } from '#etcd/raft/testing/joint-search.ts';
+import {
+  isFound,
+  jointText,
+  playJoint,
+  shortened,
+  stepsOf,
+} from '#etcd/raft/testing/joint-search.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
 /** Seeds of {@link stepsOf} within which the search finds one. */
@@ -29,7 +35,9 @@ function play(ignoreOutgoing: boolean): Network {
   const isOld = (node: bigint): boolean => node === id(2) || node === id(3);
   net.filter = (message) => !(isOld(message.to) && 'commit' in message && message.commit >= joint);
   const changes = parseChanges('v4 v5 r2 r3') ?? [];
-  net.node(1).proposeConfChange({ version: 2, transition: 'joint-explicit', changes, context: EMPTY_BYTES });
+  net
+    .node(1)
+    .proposeConfChange({ version: 2, transition: 'joint-explicit', changes, context: EMPTY_BYTES });
   net.settle();
   net.tick(1, 1);
   net.filter = (message) => isOld(message.from) === isOld(message.to);
@@ -62,5 +70,6 @@ cut 1,4 off
 leader 5 proposes r1 v2 r3 r4 v5
 deliver 23`);
   expect(playJoint(script, true)).toBe('at index 5 term 2 was applied, node 2 applies term 3');
-  for (let sound = 1; sound <= 300; sound++) expect(playJoint(stepsOf(sound), false)).toBeUndefined();
+  for (let sound = 1; sound <= 300; sound++)
+    expect(playJoint(stepsOf(sound), false)).toBeUndefined();
 });

@@ -54,7 +54,9 @@ describe('adding and removing', () => {
     net.tick(1, 1);
     expect(configOf(net, 1)).toEqual(['1 4 5', '', '3', '']);
     const seen = net.peer(1).events.filter((event) => event.type === 'switched-to-configuration');
-    expect(seen.at(-2)).toMatchObject({ config: { outgoing: [id(1), id(2), id(3)], learnersNext: [id(3)], autoLeave: true } });
+    expect(seen.at(-2)).toMatchObject({
+      config: { outgoing: [id(1), id(2), id(3)], learnersNext: [id(3)], autoLeave: true },
+    });
     expect(net.peer(1).events.some(({ type }) => type === 'auto-leave-started')).toBe(true);
   });
 
@@ -65,7 +67,13 @@ describe('adding and removing', () => {
     lone.flush();
     // The change is applied, but what is reported is an entry before it: a storage thread may be ahead of its answers.
     lone.node.applyConfChange(change('v4 v5'));
-    lone.node.stepLocal({ type: 'MsgStorageApplyResp', from: APPLY_THREAD, to: id(1), term: lone.status.term, entries: [entry(2, 2)] });
+    lone.node.stepLocal({
+      type: 'MsgStorageApplyResp',
+      from: APPLY_THREAD,
+      to: id(1),
+      term: lone.status.term,
+      entries: [entry(2, 2)],
+    });
     expect([lone.status.lastIndex, lone.eventsOf('auto-leave-started')]).toEqual([3, []]);
     lone.step(msgAppResp({ from: 2, term: 2 }, 3), msgAppResp({ from: 4, term: 2 }, 3));
     expect(lone.eventsOf('auto-leave-started')).toHaveLength(1);
@@ -80,13 +88,17 @@ describe('adding and removing', () => {
     expect(configOf(net, 1)).toEqual(['1 2', '1 2 3', '', '']);
     net.node(1).proposeConfChange(change('v3'));
     net.settle();
-    expect(net.peer(1).events.findLast(({ type }) => type === 'conf-change-ignored')).toMatchObject({ reason: 'must-leave-joint' });
+    expect(net.peer(1).events.findLast(({ type }) => type === 'conf-change-ignored')).toMatchObject(
+      { reason: 'must-leave-joint' },
+    );
     net.node(1).proposeConfChange(LEAVE_JOINT);
     net.settle();
     expect(configOf(net, 1)).toEqual(['1 2', '', '', '']);
     net.node(1).proposeConfChange(LEAVE_JOINT);
     net.settle();
-    expect(net.peer(1).events.findLast(({ type }) => type === 'conf-change-ignored')).toMatchObject({ reason: 'not-joint' });
+    expect(net.peer(1).events.findLast(({ type }) => type === 'conf-change-ignored')).toMatchObject(
+      { reason: 'not-joint' },
+    );
   });
 
   it('needs both majorities while it is joint', () => {
@@ -110,34 +122,57 @@ describe('adding and removing', () => {
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4'));
     lone.node.proposeConfChange(change('v5'));
-    expect(lone.eventsOf('conf-change-ignored')).toMatchObject([{ reason: 'unapplied-change', pendingIndex: 3, applied: 2 }]);
-    expect(lone.node.ready().entries.map(({ type }) => type)).toEqual(['EntryConfChangeV2', 'EntryNormal']);
+    expect(lone.eventsOf('conf-change-ignored')).toMatchObject([
+      { reason: 'unapplied-change', pendingIndex: 3, applied: 2 },
+    ]);
+    expect(lone.node.ready().entries.map(({ type }) => type)).toEqual([
+      'EntryConfChangeV2',
+      'EntryNormal',
+    ]);
   });
 
   it('is not refused where validation is switched off', () => {
-    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { disableConfChangeValidation: true } }).lead();
+    const lone = new TestNode({
+      log: [1],
+      commit: 1,
+      applied: 1,
+      config: { disableConfChangeValidation: true },
+    }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4'));
     lone.node.proposeConfChange(LEAVE_JOINT);
     expect(lone.eventsOf('conf-change-ignored')).toEqual([]);
-    expect(lone.node.ready().entries.map(({ type }) => type)).toEqual(['EntryConfChangeV2', 'EntryConfChangeV2']);
+    expect(lone.node.ready().entries.map(({ type }) => type)).toEqual([
+      'EntryConfChangeV2',
+      'EntryConfChangeV2',
+    ]);
   });
 
   it('waits on a fresh leader until everything before its term is applied', () => {
     const lone = new TestNode({ log: [1, 1], commit: 1, applied: 1 }).lead();
     lone.node.proposeConfChange(change('v4'));
-    expect(lone.eventsOf('conf-change-ignored')).toMatchObject([{ reason: 'unapplied-change', pendingIndex: 2 }]);
+    expect(lone.eventsOf('conf-change-ignored')).toMatchObject([
+      { reason: 'unapplied-change', pendingIndex: 2 },
+    ]);
   });
 
   it('to a smaller configuration commits at once what that has already, and tells everyone', () => {
-    const lone = new TestNode({ voters: [1, 2], learners: [4], log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({
+      voters: [1, 2],
+      learners: [4],
+      log: [1],
+      commit: 1,
+      applied: 1,
+    }).lead();
     lone.step(msgAppResp({ from: 4, term: 2 }, 2));
     lone.node.propose(utf8('x'));
     lone.flush();
     expect(lone.status.commit).toBe(1); // nobody but the leader has it
     lone.node.applyConfChange(change('r2'));
     expect(lone.status.commit).toBe(3);
-    expect(sentTo(lone.flush(), 4, 'MsgApp').map(({ commit, entries }) => [commit, entries.length])).toEqual([[3, 0]]);
+    expect(
+      sentTo(lone.flush(), 4, 'MsgApp').map(({ commit, entries }) => [commit, entries.length]),
+    ).toEqual([[3, 0]]);
   });
 
   it('that commits nothing sends what there is to those who have not got it, and nothing empty', () => {
@@ -146,8 +181,14 @@ describe('adding and removing', () => {
     lone.node.applyConfChange(change('l4'));
     const sent = lone.flush();
     expect(sentTo(sent, 2, 'MsgApp')).toEqual([]);
-    expect(sentTo(sent, 4, 'MsgApp')).toEqual([msgApp({ from: 1, to: 4, term: 2 }, 1, 1, [entry(2, 2)], 2)]);
-    expect(lone.status.progressById.get(id(4))).toMatchObject({ match: 0, next: 2, state: 'probe' });
+    expect(sentTo(sent, 4, 'MsgApp')).toEqual([
+      msgApp({ from: 1, to: 4, term: 2 }, 1, 1, [entry(2, 2)], 2),
+    ]);
+    expect(lone.status.progressById.get(id(4))).toMatchObject({
+      match: 0,
+      next: 2,
+      state: 'probe',
+    });
   });
 
   it('commits what the smaller configuration has already', () => {
@@ -163,7 +204,13 @@ describe('adding and removing', () => {
   });
 
   it('counts a new peer as active, so that the next check of the quorum does not depose the leader', () => {
-    const lone = new TestNode({ voters: [1], log: [1], commit: 1, applied: 1, config: { checkQuorum: true } }).lead();
+    const lone = new TestNode({
+      voters: [1],
+      log: [1],
+      commit: 1,
+      applied: 1,
+      config: { checkQuorum: true },
+    }).lead();
     lone.node.applyConfChange(change('v2'));
     expect(lone.status.progressById.get(id(2))).toMatchObject({ recentActive: true, match: 0 });
     for (let i = 0; i < 10; i++) lone.node.tick();
@@ -173,14 +220,24 @@ describe('adding and removing', () => {
   });
 
   it('whatever the order of its nodes, they are sent to in the order of their ids', () => {
-    const lone = new TestNode({ self: 3, voters: [3, 5], log: [1], commit: 1, applied: 1, config: { checkQuorum: true } }).lead();
+    const lone = new TestNode({
+      self: 3,
+      voters: [3, 5],
+      log: [1],
+      commit: 1,
+      applied: 1,
+      config: { checkQuorum: true },
+    }).lead();
     for (const text of ['v4', 'v1']) lone.node.applyConfChange(change(text));
     lone.flush();
     for (const from of [1, 4, 5]) lone.step(msgAppResp({ from, to: 3, term: 2 }, 2));
     lone.node.propose(utf8('x'));
     expect(lone.flush().map(({ to }) => to)).toEqual([id(1), id(4), id(5)]);
     expect([...lone.status.progressById.keys()]).toEqual([id(1), id(3), id(4), id(5)]);
-    lone.step(msgAppResp({ from: 5, to: 3, term: 2 }, 3), msgAppResp({ from: 1, to: 3, term: 2 }, 3));
+    lone.step(
+      msgAppResp({ from: 5, to: 3, term: 2 }, 3),
+      msgAppResp({ from: 1, to: 3, term: 2 }, 3),
+    );
     expect(lone.eventsOf('commit-advanced').at(-1)?.acks).toEqual([id(1), id(3), id(5)]);
     for (let i = 0; i < 10; i++) lone.node.tick();
     expect(lone.status.progressById.get(id(3))?.recentActive).toBe(true); // a leader is always active to itself
@@ -196,16 +253,26 @@ describe('adding and removing', () => {
   });
 
   it('all voters is an assertion: it must never be committed', () => {
-    expect(() => new TestNode({ voters: [1] }).node.applyConfChange(change('r1'))).toThrow('removed all voters');
+    expect(() => new TestNode({ voters: [1] }).node.applyConfChange(change('r1'))).toThrow(
+      'removed all voters',
+    );
   });
 });
 
 describe('a leader that is removed', () => {
   it('goes on leading without taking proposals, or steps down if it is set so', () => {
     for (const stepDownOnRemoval of [false, true]) {
-      const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { stepDownOnRemoval } }).lead();
+      const lone = new TestNode({
+        log: [1],
+        commit: 1,
+        applied: 1,
+        config: { stepDownOnRemoval },
+      }).lead();
       lone.node.applyConfChange(change('r1'));
-      expect(lone.status).toMatchObject({ role: stepDownOnRemoval ? 'follower' : 'leader', lead: stepDownOnRemoval ? NO_NODE : id(1) });
+      expect(lone.status).toMatchObject({
+        role: stepDownOnRemoval ? 'follower' : 'leader',
+        lead: stepDownOnRemoval ? NO_NODE : id(1),
+      });
       expect(lone.node.propose(utf8('x'))).toMatchObject({
         type: 'proposal-dropped',
         reason: stepDownOnRemoval ? 'no-leader' : 'not-in-configuration',
@@ -214,7 +281,12 @@ describe('a leader that is removed', () => {
   });
 
   it('or demoted, too', () => {
-    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { stepDownOnRemoval: true } }).lead();
+    const lone = new TestNode({
+      log: [1],
+      commit: 1,
+      applied: 1,
+      config: { stepDownOnRemoval: true },
+    }).lead();
     lone.node.applyConfChange(change('l1'));
     expect(lone.status.role).toBe('follower');
     expect(lone.eventsOf('became-follower').at(-1)).toMatchObject({ reason: 'left-voters' });
@@ -232,8 +304,21 @@ describe('campaigns and changes', () => {
   it('nobody campaigns with a committed change that is not applied', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 });
     const data = encodeConfChange(changeV1('v4'));
-    const entry = { type: 'EntryConfChange', term: lone.status.term, index: lone.status.lastIndex, data } as const;
-    lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, [{ ...entry, index: (entry.index + 1) as typeof entry.index }], 2));
+    const entry = {
+      type: 'EntryConfChange',
+      term: lone.status.term,
+      index: lone.status.lastIndex,
+      data,
+    } as const;
+    lone.node.step(
+      msgApp(
+        { from: 2, term: 1 },
+        1,
+        1,
+        [{ ...entry, index: (entry.index + 1) as typeof entry.index }],
+        2,
+      ),
+    );
     lone.node.campaign();
     expect(lone.status.role).toBe('follower');
     expect(lone.eventsOf('campaign-blocked-by-conf-change')).toHaveLength(1);
@@ -266,7 +351,9 @@ describe('campaigns and changes', () => {
   it('nobody campaigns over entries that were compacted before they were applied: that is an assertion', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 3, applied: 1 });
     lone.storage.compact(lone.status.lastIndex);
-    expect(() => lone.node.campaign()).toThrow('entries from 2 on are committed and not applied, but compacted');
+    expect(() => lone.node.campaign()).toThrow(
+      'entries from 2 on are committed and not applied, but compacted',
+    );
   });
 
   it('a new leader is found by both halves of a joint configuration', () => {
@@ -297,7 +384,11 @@ describe('learners', () => {
 
   it('vote when they are asked: they may be voters and not know it yet', () => {
     const lone = new TestNode({ self: 3, voters: [1, 2], learners: [3] });
-    const [answer] = sentTo(lone.step(msgVote('MsgVote', { from: 1, to: 3, term: 1 }, 0, 0)), 1, 'MsgVoteResp');
+    const [answer] = sentTo(
+      lone.step(msgVote('MsgVote', { from: 1, to: 3, term: 1 }, 0, 0)),
+      1,
+      'MsgVoteResp',
+    );
     expect(answer?.reject).toBe(false);
   });
 
@@ -305,7 +396,13 @@ describe('learners', () => {
     const lone = new TestNode({ voters: [1, 2], learners: [3] });
     lone.node.campaign();
     lone.flush();
-    lone.step({ type: 'MsgVoteResp', from: id(3), to: id(1), term: lone.status.term, reject: false });
+    lone.step({
+      type: 'MsgVoteResp',
+      from: id(3),
+      to: id(1),
+      term: lone.status.term,
+      reject: false,
+    });
     expect(lone.status.role).toBe('candidate');
   });
 

@@ -1,11 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeId, type NodeId } from '#base/brand.ts';
-import { jointCommitted, jointVote, majorityCommitted, majorityOf, majorityVote } from '#etcd/raft/membership/quorum.ts';
+import {
+  jointCommitted,
+  jointVote,
+  majorityCommitted,
+  majorityOf,
+  majorityVote,
+} from '#etcd/raft/membership/quorum.ts';
 
 const ids = (numbers: readonly number[]): NodeId[] => numbers.map((n) => nodeId(BigInt(n)));
 const voters = fc.uniqueArray(fc.integer({ min: 1, max: 14 }), { maxLength: 11 }).map(ids);
-const acks = fc.dictionary(fc.integer({ min: 1, max: 14 }).map(String), fc.integer({ min: 1, max: 30 }));
+const acks = fc.dictionary(
+  fc.integer({ min: 1, max: 14 }).map(String),
+  fc.integer({ min: 1, max: 30 }),
+);
 const lookupOf =
   (known: Readonly<Record<string, number>>) =>
   (id: NodeId): number | undefined =>
@@ -15,7 +24,8 @@ const lookupOf =
 function naiveCommitted(of: readonly NodeId[], lookup: (id: NodeId) => number | undefined): number {
   if (of.length === 0) return Infinity;
   let best = 0;
-  for (let index = 1; index <= 30; index++) if (of.filter((id) => (lookup(id) ?? 0) >= index).length * 2 > of.length) best = index;
+  for (let index = 1; index <= 30; index++)
+    if (of.filter((id) => (lookup(id) ?? 0) >= index).length * 2 > of.length) best = index;
   return best;
 }
 
@@ -45,11 +55,20 @@ describe('commit index', () => {
 
   it('never goes down when an acknowledgement comes in', () => {
     fc.assert(
-      fc.property(voters, acks, fc.integer({ min: 1, max: 14 }), fc.integer({ min: 1, max: 30 }), (of, known, who, index) => {
-        const before = majorityCommitted(of, lookupOf(known));
-        const after = majorityCommitted(of, lookupOf({ ...known, [who]: Math.max(index, known[who] ?? 0) }));
-        expect(after).toBeGreaterThanOrEqual(before);
-      }),
+      fc.property(
+        voters,
+        acks,
+        fc.integer({ min: 1, max: 14 }),
+        fc.integer({ min: 1, max: 30 }),
+        (of, known, who, index) => {
+          const before = majorityCommitted(of, lookupOf(known));
+          const after = majorityCommitted(
+            of,
+            lookupOf({ ...known, [who]: Math.max(index, known[who] ?? 0) }),
+          );
+          expect(after).toBeGreaterThanOrEqual(before);
+        },
+      ),
     );
   });
 });
@@ -59,9 +78,15 @@ const votesOf = (given: Readonly<Record<string, boolean>>): Map<NodeId, boolean>
   new Map(Object.entries(given).map(([n, vote]) => [nodeId(BigInt(n)), vote]));
 
 /** By definition: won if it stays won whatever the others say, lost if nothing can win it. */
-function naiveVote(halves: readonly (readonly NodeId[])[], votes: ReadonlyMap<NodeId, boolean>): string {
+function naiveVote(
+  halves: readonly (readonly NodeId[])[],
+  votes: ReadonlyMap<NodeId, boolean>,
+): string {
   const wins = (missing: boolean): boolean =>
-    halves.every((half) => half.length === 0 || half.filter((id) => votes.get(id) ?? missing).length * 2 > half.length);
+    halves.every(
+      (half) =>
+        half.length === 0 || half.filter((id) => votes.get(id) ?? missing).length * 2 > half.length,
+    );
   return wins(false) ? 'won' : wins(true) ? 'pending' : 'lost';
 }
 

@@ -21,7 +21,10 @@ const ascending: number[] = [];
  * @param acked the index that a voter is known to have, undefined if nothing is known; must not come back here
  * @returns Infinity for no voters
  */
-export function majorityCommitted(voters: readonly NodeId[], acked: (id: NodeId) => number | undefined): number {
+export function majorityCommitted(
+  voters: readonly NodeId[],
+  acked: (id: NodeId) => number | undefined,
+): number {
   const n = voters.length;
   if (n === 0) return Infinity;
   let count = 0;
@@ -47,7 +50,10 @@ export function jointCommitted(
 }
 
 /** How the vote stands among `voters`; no voters have won. */
-export function majorityVote(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): VoteResult {
+export function majorityVote(
+  voters: readonly NodeId[],
+  votes: ReadonlyMap<NodeId, boolean>,
+): VoteResult {
   if (voters.length === 0) return 'won';
   let granted = 0;
   let missing = 0;
@@ -62,7 +68,11 @@ export function majorityVote(voters: readonly NodeId[], votes: ReadonlyMap<NodeI
 }
 
 /** How the vote stands in both halves: lost in one is lost, won needs both. */
-export function jointVote(incoming: readonly NodeId[], outgoing: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): VoteResult {
+export function jointVote(
+  incoming: readonly NodeId[],
+  outgoing: readonly NodeId[],
+  votes: ReadonlyMap<NodeId, boolean>,
+): VoteResult {
   const a = majorityVote(incoming, votes);
   const b = majorityVote(outgoing, votes);
   if (a === b) return a;

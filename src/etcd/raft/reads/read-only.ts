@@ -68,7 +68,15 @@ export class ReadQueue {
   }
 
   /** Everything that waits, for checkpoints. */
-  items(): readonly { readonly request: ReadRequest; readonly index: LogIndex; readonly acks: readonly NodeId[] }[] {
-    return [...this.#pending.values()].map(({ request, index, acks }) => ({ request, index, acks: [...acks.keys()] }));
+  items(): readonly {
+    readonly request: ReadRequest;
+    readonly index: LogIndex;
+    readonly acks: readonly NodeId[];
+  }[] {
+    return [...this.#pending.values()].map(({ request, index, acks }) => ({
+      request,
+      index,
+      acks: [...acks.keys()],
+    }));
   }
 }

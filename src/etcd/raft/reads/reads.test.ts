@@ -7,17 +7,21 @@ import { logIndex, NO_NODE } from '#base/brand.ts';
 import { TestNode, msgAppResp } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
-const answers = (net: Network, n: number): string[] => net.peer(n).reads.map(({ index, context }) => `${fromUtf8(context)}@${index}`);
+const answers = (net: Network, n: number): string[] =>
+  net.peer(n).reads.map(({ index, context }) => `${fromUtf8(context)}@${index}`);
 
 describe('ReadIndex', () => {
-  it.each([1, 2, 3])('asked of node %i is answered there, with the leader’s commit index', (asker) => {
-    const net = new Network([1, 2, 3]);
-    net.elect(1);
-    net.propose(1, 'x');
-    net.node(asker).readIndex(utf8('r'));
-    net.settle();
-    expect(answers(net, asker)).toEqual([`r@${net.node(1).basicStatus().commit}`]);
-  });
+  it.each([1, 2, 3])(
+    'asked of node %i is answered there, with the leader’s commit index',
+    (asker) => {
+      const net = new Network([1, 2, 3]);
+      net.elect(1);
+      net.propose(1, 'x');
+      net.node(asker).readIndex(utf8('r'));
+      net.settle();
+      expect(answers(net, asker)).toEqual([`r@${net.node(1).basicStatus().commit}`]);
+    },
+  );
 
   it('asked of a learner too', () => {
     const net = new Network([1, 2, 3], { voters: [1, 2], learners: [3] });
@@ -57,7 +61,9 @@ describe('ReadIndex', () => {
     net.node(1).readIndex(utf8('early'));
     net.node(2).readIndex(utf8('lost'));
     net.settle();
-    expect(net.peer(1).events.filter(({ type }) => type === 'read-postponed').length).toBeGreaterThanOrEqual(1);
+    expect(
+      net.peer(1).events.filter(({ type }) => type === 'read-postponed').length,
+    ).toBeGreaterThanOrEqual(1);
     expect(answers(net, 1)).toEqual([]);
     net.heal();
     net.tick(1, 1);
@@ -123,13 +129,22 @@ describe('ReadIndex', () => {
     lone.node.readIndex(utf8('r'));
     lone.flush();
     const answer = (from: number) =>
-      ({ type: 'MsgHeartbeatResp', from: id(from), to: id(1), term: lone.status.term, context: utf8('r') }) as const;
+      ({
+        type: 'MsgHeartbeatResp',
+        from: id(from),
+        to: id(1),
+        term: lone.status.term,
+        context: utf8('r'),
+      }) as const;
     const reads = (): number => lone.eventsOf('read-confirmed').length;
     lone.step(answer(first));
     expect(reads()).toBe(0);
     lone.step(answer(second));
     expect(reads()).toBe(1);
-    expect(lone.eventsOf('read-confirmed')[0]).toMatchObject({ index: 2, acks: [id(1), id(2), id(4)] });
+    expect(lone.eventsOf('read-confirmed')[0]).toMatchObject({
+      index: 2,
+      acks: [id(1), id(2), id(4)],
+    });
   });
 
   it.each([
@@ -146,13 +161,24 @@ describe('ReadIndex', () => {
   it('that comes back to who asked is answered here, without a message', () => {
     const lone = new TestNode({ voters: [1], log: [1], commit: 1, applied: 1 }).lead();
     lone.flush();
-    lone.node.stepLocal({ type: 'MsgReadIndex', from: id(1), to: id(1), term: lone.status.term, context: utf8('r') });
+    lone.node.stepLocal({
+      type: 'MsgReadIndex',
+      from: id(1),
+      to: id(1),
+      term: lone.status.term,
+      context: utf8('r'),
+    });
     expect(lone.node.peekReady().readStates).toEqual([{ index: 2, context: utf8('r') }]);
     expect(lone.flush()).toEqual([]);
   });
 
   it('that waited is started once', () => {
-    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { readOnly: 'lease-based', checkQuorum: true } }).lead();
+    const lone = new TestNode({
+      log: [1],
+      commit: 1,
+      applied: 1,
+      config: { readOnly: 'lease-based', checkQuorum: true },
+    }).lead();
     lone.node.readIndex(utf8('r'));
     expect(lone.eventsOf('read-confirmed')).toEqual([]);
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
@@ -160,7 +186,9 @@ describe('ReadIndex', () => {
     lone.flush();
     lone.step(msgAppResp({ from: 2, term: 2 }, 3));
     expect(lone.status.commit).toBe(3);
-    expect(lone.eventsOf('read-confirmed')).toEqual([{ type: 'read-confirmed', index: 2, acks: [] }]);
+    expect(lone.eventsOf('read-confirmed')).toEqual([
+      { type: 'read-confirmed', index: 2, acks: [] },
+    ]);
   });
 
   it('answered without a quorum, by a rule broken on purpose, can be out of date', () => {
@@ -206,7 +234,8 @@ describe('the queue of reads', () => {
 
   it('leaves what came after the confirmed context, with its answers', () => {
     const queue = new ReadQueue();
-    for (const [i, name] of ['a', 'b', 'c'].entries()) queue.add({ from: id(2), context: utf8(name) }, logIndex(i + 1));
+    for (const [i, name] of ['a', 'b', 'c'].entries())
+      queue.add({ from: id(2), context: utf8(name) }, logIndex(i + 1));
     queue.acknowledge(id(1), utf8('c'));
     queue.acknowledge(id(3), utf8('c'));
     expect(queue.confirm(utf8('a')).map(({ index }) => index)).toEqual([1]);

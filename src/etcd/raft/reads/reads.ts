@@ -10,11 +10,24 @@ import { broadcastHeartbeatWith } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** Gives the index to who asked: the application here, or another node. */
-export function answerRead(core: RaftState, request: ReadRequest, index: LogIndex, acks: readonly NodeId[]): void {
+export function answerRead(
+  core: RaftState,
+  request: ReadRequest,
+  index: LogIndex,
+  acks: readonly NodeId[],
+): void {
   core.emit({ type: 'read-confirmed', index, acks });
   const { from, context } = request;
   if (from === NO_NODE || from === core.id) core.readStates.push({ index, context });
-  else send(core, { type: 'MsgReadIndexResp', from: core.id, to: from, term: core.term, index, context });
+  else
+    send(core, {
+      type: 'MsgReadIndexResp',
+      from: core.id,
+      to: from,
+      term: core.term,
+      index,
+      context,
+    });
 }
 
 /** A leader's answer: at once if it is the only voter, after its first commit otherwise. */

@@ -14,12 +14,17 @@ export function quorumIndex(core: RaftState, role: LeaderRole): number {
     return heldBy(ids, Math.max(1, majorityOf(ids.length) - 1), acked);
   }
   const { voters, outgoing, learners } = core.config;
-  if (broken.countLearners === true) return heldBy([...voters, ...learners], majorityOf(voters.length), acked);
+  if (broken.countLearners === true)
+    return heldBy([...voters, ...learners], majorityOf(voters.length), acked);
   return jointCommitted(voters, broken.ignoreOutgoing === true ? [] : outgoing, acked);
 }
 
 /** For rules broken on purpose: the greatest index that `count` of these nodes have. */
-function heldBy(ids: readonly NodeId[], count: number, acked: (id: NodeId) => number | undefined): number {
+function heldBy(
+  ids: readonly NodeId[],
+  count: number,
+  acked: (id: NodeId) => number | undefined,
+): number {
   const indexes = ids.map((id) => acked(id) ?? 0).sort((a, b) => b - a);
   return indexes[count - 1] ?? 0;
 }
@@ -34,12 +39,23 @@ export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
   const { log } = core;
   if (at <= log.committed || at > log.lastIndex()) return false;
   const index: LogIndex = logIndex(at);
-  if (log.termOrZero(index) !== core.term && core.settings.broken.commitOlderTermByCounting !== true) return false;
+  if (
+    log.termOrZero(index) !== core.term &&
+    core.settings.broken.commitOlderTermByCounting !== true
+  )
+    return false;
   const previous = log.committed;
   log.advanceCommit(index);
   const acks: NodeId[] = [];
-  for (const [id, { match }] of role.progress) if (match >= index && isVoter(core.config, id)) acks.push(id);
-  core.emit({ type: 'commit-advanced', previous, index, reason: 'quorum', acks: acks.sort(compareIds) });
+  for (const [id, { match }] of role.progress)
+    if (match >= index && isVoter(core.config, id)) acks.push(id);
+  core.emit({
+    type: 'commit-advanced',
+    previous,
+    index,
+    reason: 'quorum',
+    acks: acks.sort(compareIds),
+  });
   return true;
 }
 
@@ -47,4 +63,5 @@ export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
  * True if this leader has committed an entry of its own term: only then is its commit index known to be the newest
  * (paper §8).
  */
-export const hasCommittedInTerm = (core: RaftState): boolean => core.log.termOrZero(core.log.committed) === core.term;
+export const hasCommittedInTerm = (core: RaftState): boolean =>
+  core.log.termOrZero(core.log.committed) === core.term;

@@ -26,11 +26,17 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
   const previous = { term: message.logTerm, index: message.index };
   if (previous.index < log.committed) {
     // An old message: what is committed here agrees with every leader's log.
-    core.emit({ type: 'stale-append-answered', peer: message.from, index: message.index, commit: log.committed });
+    core.emit({
+      type: 'stale-append-answered',
+      peer: message.from,
+      index: message.index,
+      commit: log.committed,
+    });
     acknowledge(core, message.from, log.committed);
     return;
   }
-  const entries = core.settings.broken.keepConflicting === true ? keptOr(core, message) : message.entries;
+  const entries =
+    core.settings.broken.keepConflicting === true ? keptOr(core, message) : message.entries;
   const last = log.maybeAppend(matchedOr(core, message), entries, message.commit);
   if (last !== undefined) {
     acknowledge(core, message.from, last);
@@ -62,16 +68,26 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
 }
 
 /** The entry before the message's; with Log Matching broken on purpose, whatever stands there. */
-function matchedOr(core: RaftState, message: MsgApp): { readonly term: MsgApp['logTerm']; readonly index: LogIndex } {
-  const isBroken = core.settings.broken.skipLogMatching === true && message.index <= core.log.lastIndex();
-  return { term: isBroken ? core.log.termOrZero(message.index) : message.logTerm, index: message.index };
+function matchedOr(
+  core: RaftState,
+  message: MsgApp,
+): { readonly term: MsgApp['logTerm']; readonly index: LogIndex } {
+  const isBroken =
+    core.settings.broken.skipLogMatching === true && message.index <= core.log.lastIndex();
+  return {
+    term: isBroken ? core.log.termOrZero(message.index) : message.logTerm,
+    index: message.index,
+  };
 }
 
 /** Broken on purpose: what stands in the log already is taken for what the leader sent. */
 function keptOr(core: RaftState, { entries }: MsgApp): readonly Entry[] {
   const { log } = core;
   return entries.map((entry) => {
-    const own = entry.index > log.lastIndex() ? undefined : log.slice(entry.index, logIndex(entry.index + 1), NO_LIMIT);
+    const own =
+      entry.index > log.lastIndex()
+        ? undefined
+        : log.slice(entry.index, logIndex(entry.index + 1), NO_LIMIT);
     return (own?.ok === true ? own.value[0] : undefined) ?? entry;
   });
 }
@@ -79,5 +95,11 @@ function keptOr(core: RaftState, { entries }: MsgApp): readonly Entry[] {
 /** A leader's sign of life, which may also move the commit index. */
 export function handleHeartbeat(core: RaftState, message: MsgHeartbeat): void {
   core.log.commitTo(message.commit, 'told-by-leader');
-  send(core, { type: 'MsgHeartbeatResp', from: core.id, to: message.from, term: core.term, context: message.context });
+  send(core, {
+    type: 'MsgHeartbeatResp',
+    from: core.id,
+    to: message.from,
+    term: core.term,
+    context: message.context,
+  });
 }

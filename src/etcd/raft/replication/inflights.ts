@@ -36,9 +36,16 @@ export class Inflights {
 
   /** Adds a message that ends at `index`. The window must not be full, and indexes must not go down. */
   add(index: number, bytes: number): void {
-    assert(!this.full, () => `cannot add index ${index} to a full window of ${this.count} messages and ${this.#bytes} bytes`);
+    assert(
+      !this.full,
+      () =>
+        `cannot add index ${index} to a full window of ${this.count} messages and ${this.#bytes} bytes`,
+    );
     const last = this.#indexes.at(-1);
-    assert(last === undefined || last <= index, () => `inflight index ${index} below the last one ${last}`);
+    assert(
+      last === undefined || last <= index,
+      () => `inflight index ${index} below the last one ${last}`,
+    );
     this.#indexes.push(index);
     this.#sizes.push(bytes);
     this.#bytes += bytes;
@@ -60,6 +67,8 @@ export class Inflights {
 
   /** The messages in flight, oldest first, for checkpoints. */
   items(): readonly { readonly index: number; readonly bytes: number }[] {
-    return this.#indexes.slice(this.#start).map((index, i) => ({ index, bytes: this.#sizes[this.#start + i] ?? 0 }));
+    return this.#indexes
+      .slice(this.#start)
+      .map((index, i) => ({ index, bytes: this.#sizes[this.#start + i] ?? 0 }));
   }
 }

@@ -3,7 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { parseChanges, type ConfChange, type ConfChangeTransition } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  parseChanges,
+  type ConfChange,
+  type ConfChangeTransition,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import { APPLY_THREAD } from '#etcd/raft/message.ts';
 import { handleSnapshot } from '#etcd/raft/step/snapshot.ts';
 import {
@@ -60,7 +64,11 @@ describe('a leader’s new configuration', () => {
     lone.node.applyConfChange(changeOf('v4'));
     const sent = lone.flush();
     expect(sent.map(({ type, to }) => [type, to])).toEqual([['MsgApp', id(4)]]);
-    expect(sentTo(sent, 4, 'MsgApp')[0]).toMatchObject({ index: 2, logTerm: 1, entries: [{ index: 3 }] });
+    expect(sentTo(sent, 4, 'MsgApp')[0]).toMatchObject({
+      index: 2,
+      logTerm: 1,
+      entries: [{ index: 3 }],
+    });
   });
 
   it('tells everyone of what a smaller quorum commits', () => {
@@ -80,44 +88,77 @@ describe('a leader’s new configuration', () => {
     lone.node.applyConfChange(changeOf('r3', 'joint-explicit'));
     expect([lone.status.transferee, lone.eventsOf('transfer-target-lost')]).toEqual([id(3), []]);
     lone.node.applyConfChange(changeOf(''));
-    expect([lone.status.transferee, lone.eventsOf('transfer-target-lost').length]).toEqual([NO_NODE, 1]);
+    expect([lone.status.transferee, lone.eventsOf('transfer-target-lost').length]).toEqual([
+      NO_NODE,
+      1,
+    ]);
   });
 
   it('says why a leader that is voter no more steps down', () => {
     const removed = leader({ config: { stepDownOnRemoval: true } });
     removed.node.applyConfChange(changeOf('r1'));
-    expect(removed.eventsOf('became-follower').at(-1)).toEqual({ type: 'became-follower', term: 2, lead: NO_NODE, reason: 'left-voters' });
+    expect(removed.eventsOf('became-follower').at(-1)).toEqual({
+      type: 'became-follower',
+      term: 2,
+      lead: NO_NODE,
+      reason: 'left-voters',
+    });
     const demoted = leader({ config: { stepDownOnRemoval: true } });
     demoted.node.applyConfChange(changeOf('l1'));
-    expect([demoted.status.role, demoted.node.configuration.learners]).toEqual(['follower', [id(1)]]);
+    expect([demoted.status.role, demoted.node.configuration.learners]).toEqual([
+      'follower',
+      [id(1)],
+    ]);
   });
 
   it('that is impossible is refused with the reason', () => {
     const lone = leader({ voters: [1] });
-    expect(() => lone.node.applyConfChange(changeOf('r1'))).toThrow('configuration change refused when applied: removed all voters');
+    expect(() => lone.node.applyConfChange(changeOf('r1'))).toThrow(
+      'configuration change refused when applied: removed all voters',
+    );
   });
 });
 
 describe('a received snapshot', () => {
   it('without this node is answered with what is committed, not with what the log has', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
-    expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [2, 3])))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 1)]);
-    expect(lone.eventsOf('snapshot-ignored')).toEqual([{ type: 'snapshot-ignored', commit: 1, index: 9, snapshotTerm: 1 }]);
+    expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [2, 3])))).toEqual([
+      msgAppResp({ from: 1, to: 2, term: 1 }, 1),
+    ]);
+    expect(lone.eventsOf('snapshot-ignored')).toEqual([
+      { type: 'snapshot-ignored', commit: 1, index: 9, snapshotTerm: 1 },
+    ]);
     expect(lone.eventsOf('snapshot-restored')).toEqual([]);
   });
 
   it('of entries that the log has says by what the commit index moved', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])));
-    expect(lone.eventsOf('commit-advanced')).toEqual([{ type: 'commit-advanced', previous: 1, index: 2, reason: 'snapshot', acks: [] }]);
+    expect(lone.eventsOf('commit-advanced')).toEqual([
+      { type: 'commit-advanced', previous: 1, index: 2, reason: 'snapshot', acks: [] },
+    ]);
   });
 
   it('on a node that leads, which cannot be, makes it follower of nobody in a new term', () => {
     const lone = leader();
-    handleSnapshot(lone.node.state().core, msgSnap({ from: 2, term: 2 }, snapshotAt(9, 2, [1, 2, 3])));
-    expect(lone.status).toMatchObject({ role: 'follower', term: 3, lead: NO_NODE, lastIndex: 3, commit: 3 });
-    expect(lone.eventsOf('snapshot-for-non-follower')).toEqual([{ type: 'snapshot-for-non-follower' }]);
-    expect(lone.eventsOf('became-follower').at(-1)).toMatchObject({ term: 3, reason: 'snapshot-as-non-follower' });
+    handleSnapshot(
+      lone.node.state().core,
+      msgSnap({ from: 2, term: 2 }, snapshotAt(9, 2, [1, 2, 3])),
+    );
+    expect(lone.status).toMatchObject({
+      role: 'follower',
+      term: 3,
+      lead: NO_NODE,
+      lastIndex: 3,
+      commit: 3,
+    });
+    expect(lone.eventsOf('snapshot-for-non-follower')).toEqual([
+      { type: 'snapshot-for-non-follower' },
+    ]);
+    expect(lone.eventsOf('became-follower').at(-1)).toMatchObject({
+      term: 3,
+      reason: 'snapshot-as-non-follower',
+    });
     expect(lone.eventsOf('snapshot-ignored')).toHaveLength(1);
   });
 });
@@ -125,7 +166,13 @@ describe('a received snapshot', () => {
 describe('what is reported as applied', () => {
   it('never goes back: an answer of before a snapshot may come after it', () => {
     const lone = new TestNode({ log: [1, 1], term: 1, commit: 2, applied: 2 });
-    lone.node.stepLocal({ type: 'MsgStorageApplyResp', from: APPLY_THREAD, to: id(1), term: lone.status.term, entries: [entry(1, 1)] });
+    lone.node.stepLocal({
+      type: 'MsgStorageApplyResp',
+      from: APPLY_THREAD,
+      to: id(1),
+      term: lone.status.term,
+      entries: [entry(1, 1)],
+    });
     expect(lone.status.applied).toBe(2);
     lone.step(msgApp({ from: 2, term: 1 }, 1, 2, entriesOf(3, [1]), 3));
     expect(lone.status.applied).toBe(3);
@@ -136,7 +183,10 @@ describe('what is reported as applied', () => {
     lone.node.proposeConfChange(changeOf('v4 v5'));
     lone.flush();
     lone.node.applyConfChange(changeOf('v4 v5'));
-    const sent = lone.step(msgAppResp({ from: 2, term: 2 }, 4), msgAppResp({ from: 4, term: 2 }, 4));
+    const sent = lone.step(
+      msgAppResp({ from: 2, term: 2 }, 4),
+      msgAppResp({ from: 4, term: 2 }, 4),
+    );
     const leaving = sentTo(sent, 2, 'MsgApp').flatMap(({ entries }) => entries);
     expect(leaving).toMatchObject([{ type: 'EntryConfChangeV2', index: 5, data: EMPTY_BYTES }]);
     expect(lone.eventsOf('auto-leave-started')).toMatchObject([{ config: { autoLeave: true } }]);

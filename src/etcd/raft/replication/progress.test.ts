@@ -14,7 +14,9 @@ describe('the window of inflight messages', () => {
     expect(byBytes.full).toBe(false);
     byBytes.add(2, 60);
     expect(byBytes.full).toBe(true);
-    expect(() => byBytes.add(3, 1)).toThrow('cannot add index 3 to a full window of 2 messages and 120 bytes');
+    expect(() => byBytes.add(3, 1)).toThrow(
+      'cannot add index 3 to a full window of 2 messages and 120 bytes',
+    );
     byBytes.freeUpTo(1);
     expect([byBytes.full, byBytes.count]).toEqual([false, 1]);
   });
@@ -110,7 +112,9 @@ describe('progress', () => {
   });
 
   it('of a snapshot is not one of what the peer has already', () => {
-    expect(() => progress.becomeSnapshot(probing(6, 7), logIndex(5))).toThrow('snapshot 5 ends before what is known to match(6)');
+    expect(() => progress.becomeSnapshot(probing(6, 7), logIndex(5))).toThrow(
+      'snapshot 5 ends before what is known to match(6)',
+    );
     const of = probing(6, 7);
     progress.becomeSnapshot(of, logIndex(6));
     expect([of.next, progress.isPaused(of)]).toEqual([7, true]);
@@ -155,17 +159,22 @@ describe('progress', () => {
     [true, 5, 10, 4, 4, undefined],
     [true, 5, 10, 9, 2, 6],
     [true, 5, 10, 30, 2, 6],
-  ])('replicating=%s match=%i next=%i, rejected at %i with hint %i', (isReplicating, match, next, rejected, hint, expected) => {
-    const of = probing(match, next);
-    if (isReplicating) {
-      progress.becomeReplicate(of, LIMITS);
-      of.next = logIndex(next);
-    }
-    of.sentCommit = logIndex(9);
-    expect(progress.lowerNext(of, logIndex(rejected), logIndex(hint))).toBe(expected !== undefined);
-    expect(of.next).toBe(expected ?? next);
-    if (expected !== undefined) expect(of.sentCommit).toBeLessThan(of.next);
-  });
+  ])(
+    'replicating=%s match=%i next=%i, rejected at %i with hint %i',
+    (isReplicating, match, next, rejected, hint, expected) => {
+      const of = probing(match, next);
+      if (isReplicating) {
+        progress.becomeReplicate(of, LIMITS);
+        of.next = logIndex(next);
+      }
+      of.sentCommit = logIndex(9);
+      expect(progress.lowerNext(of, logIndex(rejected), logIndex(hint))).toBe(
+        expected !== undefined,
+      );
+      expect(of.next).toBe(expected ?? next);
+      if (expected !== undefined) expect(of.sentCommit).toBeLessThan(of.next);
+    },
+  );
 
   it('tells a peer of a commit that it can use and was not told', () => {
     const of = { ...probing(5, 8), sentCommit: logIndex(4) };

@@ -57,7 +57,8 @@ export const newProgress = (next: LogIndex, recentActive: boolean): Progress => 
 });
 
 /** True while nothing with entries may be sent. */
-export const isPaused = ({ flow }: Progress): boolean => (flow.type === 'snapshot' ? true : flow.paused);
+export const isPaused = ({ flow }: Progress): boolean =>
+  flow.type === 'snapshot' ? true : flow.paused;
 
 /** Goes back to probing: from just after what is known, or after the snapshot that was sent. */
 export function becomeProbe(progress: Progress): void {
@@ -84,7 +85,10 @@ export function becomeReplicate(progress: Progress, limits: InflightLimits): voi
 
 /** A snapshot of `index` was sent. */
 export function becomeSnapshot(progress: Progress, index: LogIndex): void {
-  assert(index >= progress.match, () => `snapshot ${index} ends before what is known to match(${progress.match})`);
+  assert(
+    index >= progress.match,
+    () => `snapshot ${index} ends before what is known to match(${progress.match})`,
+  );
   progress.flow = { type: 'snapshot', pendingSnapshot: index };
   progress.next = after(index);
   progress.sentCommit = index;
@@ -93,7 +97,10 @@ export function becomeSnapshot(progress: Progress, index: LogIndex): void {
 /** Records an append of `count` entries from `next` on. */
 export function recordAppend(progress: Progress, count: number, bytes: number): void {
   const { flow } = progress;
-  assert(flow.type !== 'snapshot', () => `append of ${count} entries while a snapshot is on its way`);
+  assert(
+    flow.type !== 'snapshot',
+    () => `append of ${count} entries while a snapshot is on its way`,
+  );
   if (flow.type === 'probe') {
     // An empty probe does not pause: it carries no entries that could be lost.
     if (count > 0) flow.paused = true;

@@ -6,11 +6,19 @@ import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { compareIds, isLearner } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { payloadsSize, type Entry } from '#etcd/raft/log/entry.ts';
-import { becomeSnapshot, isPaused, recordAppend, viewProgress, type Progress, type ProgressView } from '#etcd/raft/replication/progress.ts';
+import {
+  becomeSnapshot,
+  isPaused,
+  recordAppend,
+  viewProgress,
+  type Progress,
+  type ProgressView,
+} from '#etcd/raft/replication/progress.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** A peer's progress as events and the status show it. */
-export const viewOf = (core: RaftState, id: NodeId, progress: Progress): ProgressView => viewProgress(progress, isLearner(core.config, id));
+export const viewOf = (core: RaftState, id: NodeId, progress: Progress): ProgressView =>
+  viewProgress(progress, isLearner(core.config, id));
 
 /** The peers, without this node, in the order of their ids. */
 export function peersOf(core: RaftState, role: LeaderRole): NodeId[] {
@@ -22,7 +30,12 @@ export function peersOf(core: RaftState, role: LeaderRole): NodeId[] {
  * @param whenEmpty `send` also without entries, to tell the commit index; `skip` otherwise
  * @returns whether something was sent
  */
-export function maybeSendAppend(core: RaftState, role: LeaderRole, to: NodeId, whenEmpty: 'send' | 'skip'): boolean {
+export function maybeSendAppend(
+  core: RaftState,
+  role: LeaderRole,
+  to: NodeId,
+  whenEmpty: 'send' | 'skip',
+): boolean {
   const progress = role.progress.get(to);
   if (progress === undefined || isPaused(progress)) return false;
   const previous = logIndex(progress.next - 1);
@@ -37,7 +50,16 @@ export function maybeSendAppend(core: RaftState, role: LeaderRole, to: NodeId, w
   }
   if (entries.length === 0 && whenEmpty !== 'send') return false;
   const commit = core.log.committed;
-  send(core, { type: 'MsgApp', from: core.id, to, term: core.term, logTerm: previousTerm.value, index: previous, entries, commit });
+  send(core, {
+    type: 'MsgApp',
+    from: core.id,
+    to,
+    term: core.term,
+    logTerm: previousTerm.value,
+    index: previous,
+    entries,
+    commit,
+  });
   recordAppend(progress, entries.length, payloadsSize(entries));
   progress.sentCommit = commit;
   if (entries.length > 0 && progress.flow.type === 'replicate' && progress.flow.paused) {
@@ -57,7 +79,11 @@ function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boo
     core.emit({ type: 'snapshot-unavailable', peer: to });
     return false;
   }
-  assert(snapshot.index > 0, () => `node ${to} needs a snapshot, and there is none although the log begins at ${core.log.firstIndex()}`);
+  assert(
+    snapshot.index > 0,
+    () =>
+      `node ${to} needs a snapshot, and there is none although the log begins at ${core.log.firstIndex()}`,
+  );
   core.emit({
     type: 'snapshot-sent',
     firstIndex: core.log.firstIndex(),
@@ -89,7 +115,8 @@ export function broadcastHeartbeatWith(core: RaftState, role: LeaderRole, contex
     const progress = role.progress.get(to);
     if (progress === undefined) continue;
     // Never tell a peer of a commit that its log may not have: its end may differ from ours after `match`.
-    const commit: LogIndex = progress.match < core.log.committed ? progress.match : core.log.committed;
+    const commit: LogIndex =
+      progress.match < core.log.committed ? progress.match : core.log.committed;
     send(core, { type: 'MsgHeartbeat', from: core.id, to, term: core.term, commit, context });
     progress.sentCommit = commit;
   }

@@ -20,7 +20,9 @@ import {
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
 /** A leader of term 2 that has committed its first entry, at index 3; node 3 is not heard of. */
-function leader(config: NonNullable<ConstructorParameters<typeof TestNode>[0]>['config'] = {}): TestNode {
+function leader(
+  config: NonNullable<ConstructorParameters<typeof TestNode>[0]>['config'] = {},
+): TestNode {
   const lone = new TestNode({ log: [1, 1], term: 1, commit: 2, applied: 2, config }).lead();
   lone.step(msgAppResp({ from: 2, term: 2 }, 3));
   expect(lone.status).toMatchObject({ commit: 3, term: 2 });
@@ -28,18 +30,33 @@ function leader(config: NonNullable<ConstructorParameters<typeof TestNode>[0]>['
 }
 const progressOf = (lone: TestNode, n: number): unknown => lone.status.progressById.get(id(n));
 const heartbeatResp = (from: number) =>
-  ({ type: 'MsgHeartbeatResp', from: id(from), to: id(1), term: TERM_2, context: EMPTY_BYTES }) as const;
+  ({
+    type: 'MsgHeartbeatResp',
+    from: id(from),
+    to: id(1),
+    term: TERM_2,
+    context: EMPTY_BYTES,
+  }) as const;
 const TERM_2 = new TestNode({ log: [2] }).status.term;
 
 describe('flow', () => {
   it('probes until the peer’s log end is known: one append with entries at a time', () => {
     const lone = leader();
-    expect(progressOf(lone, 3)).toMatchObject({ state: 'probe', paused: true, recentActive: false });
+    expect(progressOf(lone, 3)).toMatchObject({
+      state: 'probe',
+      paused: true,
+      recentActive: false,
+    });
     lone.node.propose(utf8('a'));
     expect(sentTo(lone.flush(), 3, 'MsgApp')).toEqual([]);
     expect(sentTo(lone.step(heartbeatResp(3)), 3, 'MsgApp')).toHaveLength(1);
     lone.step(msgAppResp({ from: 3, term: 2 }, 4));
-    expect(progressOf(lone, 3)).toMatchObject({ state: 'replicate', match: 4, next: 5, recentActive: true });
+    expect(progressOf(lone, 3)).toMatchObject({
+      state: 'replicate',
+      match: 4,
+      next: 5,
+      recentActive: true,
+    });
   });
 
   it('of the leader to itself needs no probe', () => {
@@ -47,7 +64,12 @@ describe('flow', () => {
     lone.node.campaign();
     lone.flush();
     lone.node.step({ type: 'MsgVoteResp', from: id(2), to: id(1), term: TERM_2, reject: false });
-    expect(progressOf(lone, 1)).toMatchObject({ state: 'replicate', match: 2, next: 3, recentActive: true });
+    expect(progressOf(lone, 1)).toMatchObject({
+      state: 'replicate',
+      match: 2,
+      next: 3,
+      recentActive: true,
+    });
   });
 
   it('then sends without waiting, up to the window', () => {
@@ -75,7 +97,9 @@ describe('flow', () => {
     const lone = leader({ maxInflightMessages: 1 });
     for (const data of ['a', 'b']) lone.node.propose(utf8(data));
     lone.flush();
-    expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([msgApp({ from: 1, to: 2, term: 2 }, 2, 4, [], 3)]);
+    expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([
+      msgApp({ from: 1, to: 2, term: 2 }, 2, 4, [], 3),
+    ]);
     expect(progressOf(lone, 2)).toMatchObject({ next: 5, inflight: 1, inflightFull: true });
   });
 
@@ -98,7 +122,12 @@ describe('flow', () => {
   });
 
   it('splits what it sends by size, one entry at least', () => {
-    const lone = new TestNode({ log: [1, 1, 1, 1], commit: 4, applied: 4, config: { maxSizePerMessage: 0 } }).lead();
+    const lone = new TestNode({
+      log: [1, 1, 1, 1],
+      commit: 4,
+      applied: 4,
+      config: { maxSizePerMessage: 0 },
+    }).lead();
     lone.step(msgReject({ from: 2, term: 2 }, 4, 0, 0));
     const sent = lone.step(msgAppResp({ from: 2, term: 2 }, 1));
     expect(sentTo(sent, 2, 'MsgApp').map(({ entries }) => entries.length)).toEqual([1, 1, 1, 1]);
@@ -131,7 +160,9 @@ describe('flow', () => {
     const lone = leader();
     lone.node.reportUnreachable(id(2));
     expect(progressOf(lone, 2)).toMatchObject({ state: 'probe', match: 3, next: 4 });
-    expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([msgApp({ from: 1, to: 2, term: 2 }, 2, 3, [], 3)]);
+    expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([
+      msgApp({ from: 1, to: 2, term: 2 }, 2, 3, [], 3),
+    ]);
     lone.step(msgAppResp({ from: 2, term: 2 }, 3));
     expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([]); // replicates, and has everything
   });
@@ -227,11 +258,35 @@ describe('rejections', () => {
 
   it.each([
     // leader's log, follower's log, hint term, hint index, next probe at
-    { leaderLog: [1, 3, 3, 3, 5, 5, 5, 5, 5], followerLog: [1, 1, 1, 1, 2, 2], hintTerm: 2, hint: 6, next: 1 },
-    { leaderLog: [1, 3, 3, 3, 5, 5, 5, 5, 5], followerLog: [1, 3, 3, 4], hintTerm: 4, hint: 4, next: 4 },
+    {
+      leaderLog: [1, 3, 3, 3, 5, 5, 5, 5, 5],
+      followerLog: [1, 1, 1, 1, 2, 2],
+      hintTerm: 2,
+      hint: 6,
+      next: 1,
+    },
+    {
+      leaderLog: [1, 3, 3, 3, 5, 5, 5, 5, 5],
+      followerLog: [1, 3, 3, 4],
+      hintTerm: 4,
+      hint: 4,
+      next: 4,
+    },
     { leaderLog: [1, 1, 1, 1, 5], followerLog: [1, 1, 1, 1], hintTerm: 1, hint: 4, next: 4 },
-    { leaderLog: [1, 1, 1, 1, 1], followerLog: [1, 1, 1, 1, 2, 2, 2], hintTerm: 1, hint: 4, next: 4 },
-    { leaderLog: [1, 1, 1, 1, 1, 4], followerLog: [1, 1, 2, 2, 2, 2], hintTerm: 2, hint: 6, next: 5 },
+    {
+      leaderLog: [1, 1, 1, 1, 1],
+      followerLog: [1, 1, 1, 1, 2, 2, 2],
+      hintTerm: 1,
+      hint: 4,
+      next: 4,
+    },
+    {
+      leaderLog: [1, 1, 1, 1, 1, 4],
+      followerLog: [1, 1, 2, 2, 2, 2],
+      hintTerm: 2,
+      hint: 6,
+      next: 5,
+    },
     { leaderLog: [2, 2, 2, 2, 5], followerLog: [1, 1, 1], hintTerm: 1, hint: 3, next: 0 },
     { leaderLog: [2, 2, 4, 4], followerLog: [], hintTerm: 0, hint: 0, next: 0 },
   ])('skip whole terms: %o', ({ leaderLog, followerLog, hintTerm, hint, next }) => {
@@ -239,7 +294,9 @@ describe('rejections', () => {
     const lone = new TestNode({ log: leaderLog, term: top }).lead();
     const follower = new TestNode({ self: 2, log: followerLog, term: lone.status.term });
     const [answer] = sentTo(
-      follower.step(msgApp({ from: 1, to: 2, term: lone.status.term }, leaderLog.at(-1) ?? 0, leaderLog.length)),
+      follower.step(
+        msgApp({ from: 1, to: 2, term: lone.status.term }, leaderLog.at(-1) ?? 0, leaderLog.length),
+      ),
       1,
       'MsgAppResp',
     );
@@ -260,12 +317,19 @@ describe('rejections', () => {
         // Log Matching: where two logs have the same entry, they are the same up to it. Make it so by separate terms
         // after a split.
         const split = ours.findIndex((at, i) => at !== theirs[i]);
-        const followerLog = split < 0 ? theirs : [...theirs.slice(0, split), ...theirs.slice(split).map((at) => at + 100)];
+        const followerLog =
+          split < 0
+            ? theirs
+            : [...theirs.slice(0, split), ...theirs.slice(split).map((at) => at + 100)];
         const lone = new TestNode({ log: ours, term: 300 }).lead();
         const follower = new TestNode({ self: 2, log: followerLog, term: 300 });
         const queue = lone.step({ ...heartbeatResp(2), term: lone.status.term });
         let rounds = 0;
-        for (let message = queue.shift(); message !== undefined && rounds < 100; message = queue.shift()) {
+        for (
+          let message = queue.shift();
+          message !== undefined && rounds < 100;
+          message = queue.shift()
+        ) {
           if (message.to === id(2)) {
             rounds += 1;
             queue.push(...follower.step(message));
@@ -281,7 +345,9 @@ describe('rejections', () => {
 describe('a follower', () => {
   it('answers an append from before its commit index with that index', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 2 });
-    expect(lone.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1, 1]), 3))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 2)]);
+    expect(lone.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1, 1]), 3))).toEqual([
+      msgAppResp({ from: 1, to: 2, term: 1 }, 2),
+    ]);
   });
 
   it('acknowledges only when its write is durable: the answer is in the same Ready as the entries', () => {
@@ -298,7 +364,9 @@ describe('a follower', () => {
     lone.step(msgApp({ from: 2, term: 2 }, 0, 0, entriesOf(1, [1, 1])));
     expect(lone.eventsOf('entries-appended')).toEqual([]);
     lone.step(msgApp({ from: 2, term: 2 }, 1, 1, entriesOf(2, [1, 2])));
-    expect(lone.eventsOf('entries-appended')).toEqual([{ type: 'entries-appended', first: 3, last: 3, term: 2, proposed: false }]);
+    expect(lone.eventsOf('entries-appended')).toEqual([
+      { type: 'entries-appended', first: 3, last: 3, term: 2, proposed: false },
+    ]);
   });
 
   it('stops at a commit index that it cannot have: its disk was lost', () => {
@@ -324,7 +392,12 @@ describe('snapshots', () => {
     lone.flush();
     lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
     expect(lone.eventsOf('snapshot-sent')).toHaveLength(1);
-    expect(progressOf(lone, 3)).toMatchObject({ state: 'snapshot', pendingSnapshot: 3, next: 4, paused: true });
+    expect(progressOf(lone, 3)).toMatchObject({
+      state: 'snapshot',
+      pendingSnapshot: 3,
+      next: 4,
+      paused: true,
+    });
     lone.node.propose(utf8('b'));
     expect(sentTo(lone.flush(), 3, 'MsgApp')).toEqual([]);
   });
@@ -341,21 +414,31 @@ describe('snapshots', () => {
     peer.flow.paused = false;
     lone.node.propose(utf8('a'));
     lone.flush();
-    expect(lone.eventsOf('snapshot-not-sent-to-inactive')).toEqual([{ type: 'snapshot-not-sent-to-inactive', peer: id(3) }]);
+    expect(lone.eventsOf('snapshot-not-sent-to-inactive')).toEqual([
+      { type: 'snapshot-not-sent-to-inactive', peer: id(3) },
+    ]);
     expect(lone.eventsOf('snapshot-sent')).toEqual([]);
   });
 
   it.each([
     ['finish', 4],
     ['failure', 1],
-  ] as const)('reported as %s are followed by a probe from %i on, after a sign of life', (outcome, next) => {
-    const lone = compacted();
-    lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
-    lone.node.reportSnapshot(id(3), outcome);
-    expect(progressOf(lone, 3)).toMatchObject({ state: 'probe', next, paused: true, pendingSnapshot: 0 });
-    lone.node.reportSnapshot(id(3), 'finish'); // a second report changes nothing
-    expect(progressOf(lone, 3)).toMatchObject({ next });
-  });
+  ] as const)(
+    'reported as %s are followed by a probe from %i on, after a sign of life',
+    (outcome, next) => {
+      const lone = compacted();
+      lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
+      lone.node.reportSnapshot(id(3), outcome);
+      expect(progressOf(lone, 3)).toMatchObject({
+        state: 'probe',
+        next,
+        paused: true,
+        pendingSnapshot: 0,
+      });
+      lone.node.reportSnapshot(id(3), 'finish'); // a second report changes nothing
+      expect(progressOf(lone, 3)).toMatchObject({ next });
+    },
+  );
 
   it('that cannot be had now, or are not there at all, do not go', () => {
     const lone = compacted();
@@ -363,7 +446,9 @@ describe('snapshots', () => {
     const { storage } = core.log;
     storage.snapshot = () => undefined;
     lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
-    expect(lone.eventsOf('snapshot-unavailable')).toEqual([{ type: 'snapshot-unavailable', peer: id(3) }]);
+    expect(lone.eventsOf('snapshot-unavailable')).toEqual([
+      { type: 'snapshot-unavailable', peer: id(3) },
+    ]);
     // An acknowledgement sends as long as there is something to send: nothing is.
     lone.step(msgAppResp({ from: 3, term: 2 }, 1));
     expect(lone.eventsOf('snapshot-sent')).toEqual([]);
@@ -395,7 +480,9 @@ describe('snapshots', () => {
     expect(progressOf(lone, 3)).toMatchObject({ state: 'snapshot', pendingSnapshot: 4, next: 5 });
     const sent = lone.step(msgAppResp({ from: 3, term: 2 }, 3));
     expect(progressOf(lone, 3)).toMatchObject({ state: 'replicate', match: 3 });
-    expect(sentTo(sent, 3, 'MsgApp').flatMap(({ entries }) => entries.map(({ index }) => index))).toEqual([4]);
+    expect(
+      sentTo(sent, 3, 'MsgApp').flatMap(({ entries }) => entries.map(({ index }) => index)),
+    ).toEqual([4]);
     expect(lone.eventsOf('progress-changed').at(-1)).toMatchObject({ reason: 'caught-up' });
   });
 
@@ -409,13 +496,17 @@ describe('snapshots', () => {
 
   it('that are older than what is committed are answered with the commit index', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 3 });
-    expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 3)]);
+    expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([
+      msgAppResp({ from: 1, to: 2, term: 1 }, 3),
+    ]);
     expect(lone.eventsOf('snapshot-ignored')).toHaveLength(1);
   });
 
   it('of entries that the log has only move the commit index', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
-    expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 2)]);
+    expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([
+      msgAppResp({ from: 1, to: 2, term: 1 }, 2),
+    ]);
     expect(lone.eventsOf('snapshot-fast-forwarded')).toMatchObject([{ index: 2, lastIndex: 3 }]);
     expect(lone.logTerms).toEqual([1, 1, 1]);
   });
@@ -432,7 +523,9 @@ describe('snapshots', () => {
     lone.node.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])));
     lone.node.campaign();
     expect(lone.status.role).toBe('follower');
-    expect(lone.eventsOf('unpromotable')).toEqual([{ type: 'unpromotable', reason: 'snapshot-pending' }]);
+    expect(lone.eventsOf('unpromotable')).toEqual([
+      { type: 'unpromotable', reason: 'snapshot-pending' },
+    ]);
     lone.flush();
     lone.node.campaign();
     expect(lone.status.role).toBe('candidate');
@@ -440,7 +533,12 @@ describe('snapshots', () => {
 
   it('in the middle of a joint configuration restore both halves', () => {
     const lone = new TestNode({ log: [1] });
-    const joint = { ...snapshotAt(9, 1, [1, 2]).confState, votersOutgoing: [id(1), id(3)], learnersNext: [id(3)], autoLeave: true };
+    const joint = {
+      ...snapshotAt(9, 1, [1, 2]).confState,
+      votersOutgoing: [id(1), id(3)],
+      learnersNext: [id(3)],
+      autoLeave: true,
+    };
     lone.step(msgSnap({ from: 2, term: 1 }, { ...snapshotAt(9, 1, [1, 2]), confState: joint }));
     expect(lone.status.config).toEqual({
       voters: [id(1), id(2)],
@@ -472,7 +570,10 @@ describe('the limit of uncommitted bytes', () => {
   it('refuses proposals beyond it, but never the first, nor an empty one; commits make room', () => {
     const lone = leader({ maxUncommittedSize: 10 });
     expect(lone.node.propose(utf8('x'.repeat(50)))).toBeUndefined();
-    expect(lone.node.propose(utf8('y'))).toEqual({ type: 'proposal-dropped', reason: 'uncommitted-size' });
+    expect(lone.node.propose(utf8('y'))).toEqual({
+      type: 'proposal-dropped',
+      reason: 'uncommitted-size',
+    });
     expect(lone.node.propose(EMPTY_BYTES)).toBeUndefined();
     lone.flush();
     lone.step(msgAppResp({ from: 2, term: 2 }, 5));
@@ -484,7 +585,9 @@ describe('the limit of uncommitted bytes', () => {
     expect(lone.node.propose(utf8('12345'))).toBeUndefined();
     expect(lone.node.propose(utf8('123456'))).toMatchObject({ reason: 'uncommitted-size' });
     expect(lone.node.propose(utf8('12345'))).toBeUndefined();
-    expect(lone.eventsOf('proposal-dropped-by-size')).toMatchObject([{ uncommittedBytes: 5, proposedBytes: 6 }]);
+    expect(lone.eventsOf('proposal-dropped-by-size')).toMatchObject([
+      { uncommittedBytes: 5, proposedBytes: 6 },
+    ]);
   });
 
   it('is given back entry by entry as they are applied', () => {
@@ -496,7 +599,13 @@ describe('the limit of uncommitted bytes', () => {
     expect(lone.node.propose(utf8('1234567'))).toMatchObject({ reason: 'uncommitted-size' });
     expect(lone.node.propose(utf8('123456'))).toBeUndefined();
     const { role } = lone.node.state().core;
-    lone.node.stepLocal({ type: 'MsgStorageApplyResp', from: APPLY_THREAD, to: id(1), term: TERM_2, entries: [] });
+    lone.node.stepLocal({
+      type: 'MsgStorageApplyResp',
+      from: APPLY_THREAD,
+      to: id(1),
+      term: TERM_2,
+      entries: [],
+    });
     expect(role.type === 'leader' && role.uncommittedSize).toBe(10);
   });
 
@@ -513,7 +622,14 @@ describe('the limit of uncommitted bytes', () => {
 describe('a restart', () => {
   it('continues from what was saved, and applies from where the application is', () => {
     const lone = new TestNode({ log: [1, 1, 2], term: 3, vote: 2, commit: 3, applied: 2 });
-    expect(lone.status).toMatchObject({ term: 3, vote: id(2), commit: 3, applied: 2, role: 'follower', lastIndex: 3 });
+    expect(lone.status).toMatchObject({
+      term: 3,
+      vote: id(2),
+      commit: 3,
+      applied: 2,
+      role: 'follower',
+      lastIndex: 3,
+    });
     expect(lone.node.ready().committedEntries).toEqual([entry(2, 3)]);
   });
 
@@ -522,6 +638,8 @@ describe('a restart', () => {
   });
 
   it('stops at a saved commit index that the log cannot have', () => {
-    expect(() => new TestNode({ log: [1, 1], commit: 9 })).toThrow('1 state.commit 9 is out of range [0, 2]');
+    expect(() => new TestNode({ log: [1, 1], commit: 9 })).toThrow(
+      '1 state.commit 9 is out of range [0, 2]',
+    );
   });
 });

@@ -4,7 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import { encodeConfChange, parseChanges, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  encodeConfChange,
+  parseChanges,
+  type ConfChange,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import {
   entriesOf,
@@ -40,10 +44,15 @@ describe('elections', () => {
   it('that are asked for, and why one becomes follower again', () => {
     const lone = new TestNode({ log: [1] });
     const types = ['election-started', 'became-follower', 'votes-counted'] as const;
-    expect(said(lone, types, () => lone.node.campaign())).toEqual([{ type: 'election-started', term: 1, reason: 'asked', ticks: 0 }]);
+    expect(said(lone, types, () => lone.node.campaign())).toEqual([
+      { type: 'election-started', term: 1, reason: 'asked', ticks: 0 },
+    ]);
     const lost = said(lone, types, () => {
       lone.flush();
-      lone.step(msgVoteResp('MsgVoteResp', { from: 2, term: 2 }, true), msgVoteResp('MsgVoteResp', { from: 3, term: 2 }, true));
+      lone.step(
+        msgVoteResp('MsgVoteResp', { from: 2, term: 2 }, true),
+        msgVoteResp('MsgVoteResp', { from: 3, term: 2 }, true),
+      );
     });
     expect(lost).toEqual([
       { type: 'votes-counted', message: 'MsgVoteResp', granted: 1, rejected: 0, result: 'pending' },
@@ -56,8 +65,12 @@ describe('elections', () => {
   it('that a leader asked for', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.step({ type: 'MsgTimeoutNow', from: id(2), to: id(1), term: lone.status.term });
-    expect(lone.eventsOf('timeout-now-received')).toEqual([{ type: 'timeout-now-received', term: 1, peer: id(2) }]);
-    expect(lone.eventsOf('election-started')).toEqual([{ type: 'election-started', term: 1, reason: 'transfer', ticks: 0 }]);
+    expect(lone.eventsOf('timeout-now-received')).toEqual([
+      { type: 'timeout-now-received', term: 1, peer: id(2) },
+    ]);
+    expect(lone.eventsOf('election-started')).toEqual([
+      { type: 'election-started', term: 1, reason: 'transfer', ticks: 0 },
+    ]);
     expect(sentTo(lone.flush(), 3, 'MsgVote')[0]?.transfer).toBe(true);
   });
 
@@ -84,14 +97,25 @@ describe('elections', () => {
 
   it('find a leader once', () => {
     const lone = new TestNode({ log: [1] });
-    lone.step(msgHeartbeat({ from: 2, term: 1 }), msgHeartbeat({ from: 2, term: 1 }), msgApp({ from: 2, term: 1 }, 1, 1));
-    expect(lone.eventsOf('leader-found')).toEqual([{ type: 'leader-found', leader: id(2), term: 1 }]);
+    lone.step(
+      msgHeartbeat({ from: 2, term: 1 }),
+      msgHeartbeat({ from: 2, term: 1 }),
+      msgApp({ from: 2, term: 1 }, 1, 1),
+    );
+    expect(lone.eventsOf('leader-found')).toEqual([
+      { type: 'leader-found', leader: id(2), term: 1 },
+    ]);
   });
 });
 
 describe('votes', () => {
   it('that are refused, each for its reason', () => {
-    const reasonOf = (start: NodeStart, hear: readonly Message[], type: 'MsgVote' | 'MsgPreVote', term: number): unknown => {
+    const reasonOf = (
+      start: NodeStart,
+      hear: readonly Message[],
+      type: 'MsgVote' | 'MsgPreVote',
+      term: number,
+    ): unknown => {
       const lone = new TestNode({ log: [1], ...start });
       lone.step(...hear, msgVote(type, { from: 3, term }, 1, 1));
       return lone.eventsOf('vote-rejected')[0];
@@ -104,7 +128,9 @@ describe('votes', () => {
       term: 2,
       reason: 'voted-for-other',
     });
-    expect(reasonOf({ term: 2 }, [msgHeartbeat({ from: 2, term: 2 })], 'MsgVote', 2)).toMatchObject({ reason: 'follows-a-leader' });
+    expect(reasonOf({ term: 2 }, [msgHeartbeat({ from: 2, term: 2 })], 'MsgVote', 2)).toMatchObject(
+      { reason: 'follows-a-leader' },
+    );
     expect(reasonOf({ term: 2 }, [], 'MsgPreVote', 1)).toEqual({
       type: 'vote-rejected',
       ...ballot,
@@ -113,7 +139,11 @@ describe('votes', () => {
       term: 2,
       reason: 'lower-term',
     });
-    expect(reasonOf({ log: [1, 1] }, [], 'MsgVote', 2)).toMatchObject({ reason: 'log-not-up-to-date', logTerm: 1, index: 2 });
+    expect(reasonOf({ log: [1, 1] }, [], 'MsgVote', 2)).toMatchObject({
+      reason: 'log-not-up-to-date',
+      logTerm: 1,
+      index: 2,
+    });
   });
 
   it('that a lease holds back, with the ticks that are left of it', () => {
@@ -122,7 +152,15 @@ describe('votes', () => {
     for (let i = 0; i < 3; i++) lone.node.tick();
     lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1));
     expect(lone.eventsOf('vote-ignored-in-lease')).toEqual([
-      { type: 'vote-ignored-in-lease', ...ballot, vote: NO_NODE, message: 'MsgVote', term: 1, lead: id(2), remainingTicks: 7 },
+      {
+        type: 'vote-ignored-in-lease',
+        ...ballot,
+        vote: NO_NODE,
+        message: 'MsgVote',
+        term: 1,
+        lead: id(2),
+        remainingTicks: 7,
+      },
     ]);
   });
 });
@@ -162,10 +200,12 @@ describe('what cannot be passed on', () => {
     const entries = [{ type: 'EntryNormal', data: utf8('x') }] as const;
     const term = lone.node.state().core.log.termOrZero(lone.status.lastIndex);
     const none = { from: NO_NODE, to: NO_NODE, term: new TestNode().status.term };
-    expect(lone.step({ ...none, from: id(3), to: id(2), type: 'MsgProp', entries })).toMatchObject([{ from: id(3), to: id(1), term: 0 }]);
-    expect(lone.step({ ...none, from: id(3), to: id(2), type: 'MsgReadIndex', context: utf8('r') })).toMatchObject([
+    expect(lone.step({ ...none, from: id(3), to: id(2), type: 'MsgProp', entries })).toMatchObject([
       { from: id(3), to: id(1), term: 0 },
     ]);
+    expect(
+      lone.step({ ...none, from: id(3), to: id(2), type: 'MsgReadIndex', context: utf8('r') }),
+    ).toMatchObject([{ from: id(3), to: id(1), term: 0 }]);
     lone.node.stepLocal({ ...none, type: 'MsgProp', entries });
     lone.node.readIndex(utf8('r'));
     lone.node.transferLeader(id(3));
@@ -182,14 +222,35 @@ describe('replication', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
-    const types = ['progress-changed', 'progress-decreased', 'peer-unreachable', 'snapshot-reported'] as const;
-    const rejected = said(lone, types, () => void lone.step(msgReject({ from: 2, term: 2 }, 4, 3, 2)));
+    const types = [
+      'progress-changed',
+      'progress-decreased',
+      'peer-unreachable',
+      'snapshot-reported',
+    ] as const;
+    const rejected = said(
+      lone,
+      types,
+      () => void lone.step(msgReject({ from: 2, term: 2 }, 4, 3, 2)),
+    );
     expect(rejected).toMatchObject([
       { type: 'progress-decreased', peer: id(2), progress: { state: 'replicate', next: 4 } },
-      { type: 'progress-changed', peer: id(2), progress: { state: 'probe', next: 4 }, reason: 'rejected' },
+      {
+        type: 'progress-changed',
+        peer: id(2),
+        progress: { state: 'probe', next: 4 },
+        reason: 'rejected',
+      },
     ]);
     const matched = said(lone, types, () => void lone.step(msgAppResp({ from: 2, term: 2 }, 4)));
-    expect(matched).toMatchObject([{ type: 'progress-changed', peer: id(2), progress: { state: 'replicate' }, reason: 'matched' }]);
+    expect(matched).toMatchObject([
+      {
+        type: 'progress-changed',
+        peer: id(2),
+        progress: { state: 'replicate' },
+        reason: 'matched',
+      },
+    ]);
     expect(said(lone, types, () => lone.node.reportUnreachable(id(2)))).toMatchObject([
       { type: 'peer-unreachable', peer: id(2), progress: { state: 'probe' } },
     ]);
@@ -199,7 +260,11 @@ describe('replication', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
-    expect(sentTo(lone.step(msgReject({ from: 2, term: 2 }, 4, 3, 2)), 2, 'MsgApp').map(({ index }) => index)).toEqual([3]);
+    expect(
+      sentTo(lone.step(msgReject({ from: 2, term: 2 }, 4, 3, 2)), 2, 'MsgApp').map(
+        ({ index }) => index,
+      ),
+    ).toEqual([3]);
   });
 
   it('with a full window says so once, for the append that filled it', () => {
@@ -207,8 +272,19 @@ describe('replication', () => {
     const full = said(lone, ['window-full'], () => {
       for (const data of ['a', 'b', 'c']) lone.node.propose(utf8(data));
     });
-    expect(full).toMatchObject([{ peer: id(2), progress: { state: 'replicate', inflight: 2, inflightFull: true, paused: true } }]);
-    const empty = { type: 'MsgHeartbeatResp', from: id(2), to: id(1), term: lone.status.term, context: EMPTY_BYTES } as const;
+    expect(full).toMatchObject([
+      {
+        peer: id(2),
+        progress: { state: 'replicate', inflight: 2, inflightFull: true, paused: true },
+      },
+    ]);
+    const empty = {
+      type: 'MsgHeartbeatResp',
+      from: id(2),
+      to: id(1),
+      term: lone.status.term,
+      context: EMPTY_BYTES,
+    } as const;
     expect(said(lone, ['window-full'], () => void lone.step(empty))).toEqual([]);
     // A probe that waits has no window.
     expect(lone.eventsOf('window-full').every(({ peer }) => peer === id(2))).toBe(true);
@@ -216,15 +292,33 @@ describe('replication', () => {
 
   it('of snapshots: how they ended', () => {
     const lone = leader();
-    lone.storage.createSnapshot(lone.status.lastIndex, lone.storage.snapshot().confState, EMPTY_BYTES);
+    lone.storage.createSnapshot(
+      lone.status.lastIndex,
+      lone.storage.snapshot().confState,
+      EMPTY_BYTES,
+    );
     lone.storage.compact(lone.status.lastIndex);
     lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
-    const early = said(lone, ['replication-resumed', 'snapshot-sent'], () => void lone.step(msgAppResp({ from: 3, term: 2 }, 2)));
+    const early = said(
+      lone,
+      ['replication-resumed', 'snapshot-sent'],
+      () => void lone.step(msgAppResp({ from: 3, term: 2 }, 2)),
+    );
     expect(early).toEqual([]); // its log does not reach ours yet
     for (const failed of [true, false]) {
-      const reported = said(lone, ['snapshot-reported'], () => lone.node.reportSnapshot(id(3), failed ? 'failure' : 'finish'));
-      expect(reported).toMatchObject([{ peer: id(3), failed, progress: { state: 'probe', next: failed ? 3 : 4 } }]);
-      lone.step({ type: 'MsgHeartbeatResp', from: id(3), to: id(1), term: lone.status.term, context: EMPTY_BYTES });
+      const reported = said(lone, ['snapshot-reported'], () =>
+        lone.node.reportSnapshot(id(3), failed ? 'failure' : 'finish'),
+      );
+      expect(reported).toMatchObject([
+        { peer: id(3), failed, progress: { state: 'probe', next: failed ? 3 : 4 } },
+      ]);
+      lone.step({
+        type: 'MsgHeartbeatResp',
+        from: id(3),
+        to: id(1),
+        term: lone.status.term,
+        context: EMPTY_BYTES,
+      });
     }
   });
 
@@ -237,9 +331,19 @@ describe('replication', () => {
       context: EMPTY_BYTES,
     });
     lone.lead();
-    lone.step(msgAppResp({ from: 9, term: 2 }, 2), msgAppResp({ from: 5, term: 2 }, 2), msgAppResp({ from: 3, term: 2 }, 2));
+    lone.step(
+      msgAppResp({ from: 9, term: 2 }, 2),
+      msgAppResp({ from: 5, term: 2 }, 2),
+      msgAppResp({ from: 3, term: 2 }, 2),
+    );
     expect(lone.eventsOf('commit-advanced')).toEqual([
-      { type: 'commit-advanced', previous: 0, index: 2, reason: 'quorum', acks: [id(1), id(3), id(5)] },
+      {
+        type: 'commit-advanced',
+        previous: 0,
+        index: 2,
+        reason: 'quorum',
+        acks: [id(1), id(3), id(5)],
+      },
     ]);
   });
 
@@ -250,16 +354,25 @@ describe('replication', () => {
       { type: 'commit-advanced', previous: 0, index: 1, reason: 'told-by-leader', acks: [] },
     ]);
     lone.step(msgApp({ from: 2, term: 1 }, 0, 0, entriesOf(1, [1])));
-    expect(lone.eventsOf('stale-append-answered')).toEqual([{ type: 'stale-append-answered', peer: id(2), index: 0, commit: 1 }]);
+    expect(lone.eventsOf('stale-append-answered')).toEqual([
+      { type: 'stale-append-answered', peer: id(2), index: 0, commit: 1 },
+    ]);
   });
 });
 
 describe('a leader without a quorum', () => {
   it('names who was active, in the order of ids, and why it is follower', () => {
-    const lone = new TestNode({ self: 3, voters: [1, 2, 3, 4, 5], log: [1], config: { checkQuorum: true } }).lead();
+    const lone = new TestNode({
+      self: 3,
+      voters: [1, 2, 3, 4, 5],
+      log: [1],
+      config: { checkQuorum: true },
+    }).lead();
     lone.step(msgAppResp({ from: 2, to: 3, term: 2 }, 2));
     for (let i = 0; i < 10; i++) lone.node.tick();
-    expect(lone.eventsOf('quorum-not-active')).toEqual([{ type: 'quorum-not-active', active: [id(2), id(3)] }]);
+    expect(lone.eventsOf('quorum-not-active')).toEqual([
+      { type: 'quorum-not-active', active: [id(2), id(3)] },
+    ]);
     expect(lone.eventsOf('became-follower').at(-1)).toEqual({
       type: 'became-follower',
       term: 2,
@@ -281,9 +394,15 @@ describe('a leader that hands over', () => {
     const lone = leader();
     lone.node.transferLeader(id(3));
     lone.node.propose(utf8('x'));
-    expect(lone.events.at(-1)).toEqual({ type: 'proposal-dropped-by-transfer', term: 2, peer: id(3) });
+    expect(lone.events.at(-1)).toEqual({
+      type: 'proposal-dropped-by-transfer',
+      term: 2,
+      peer: id(3),
+    });
     for (let i = 0; i < 10; i++) lone.node.tick();
-    expect(lone.eventsOf('transfer-expired')).toEqual([{ type: 'transfer-expired', term: 2, peer: id(3) }]);
+    expect(lone.eventsOf('transfer-expired')).toEqual([
+      { type: 'transfer-expired', term: 2, peer: id(3) },
+    ]);
     for (let i = 0; i < 10; i++) lone.node.tick();
     expect(lone.eventsOf('transfer-expired')).toHaveLength(1);
   });
@@ -296,7 +415,9 @@ describe('a leader that hands over', () => {
     lone.node.applyConfChange(changeOf('r4'));
     expect(lone.status.transferee).toBe(id(3));
     lone.node.applyConfChange(changeOf('r3'));
-    expect(lone.eventsOf('transfer-target-lost')).toEqual([{ type: 'transfer-target-lost', term: 2, peer: id(3) }]);
+    expect(lone.eventsOf('transfer-target-lost')).toEqual([
+      { type: 'transfer-target-lost', term: 2, peer: id(3) },
+    ]);
   });
 
   it('does not leave a joint configuration meanwhile, and says so', () => {
@@ -315,15 +436,24 @@ describe('a batch of proposals', () => {
   it('is appended in its order, and told of once', () => {
     const lone = leader();
     const appended = said(lone, ['entries-appended'], () => {
-      lone.node.proposeBatch(['a', 'b', 'c'].map((text) => ({ type: 'EntryNormal', data: utf8(text) })));
+      lone.node.proposeBatch(
+        ['a', 'b', 'c'].map((text) => ({ type: 'EntryNormal', data: utf8(text) })),
+      );
     });
-    expect(appended).toEqual([{ type: 'entries-appended', first: 4, last: 6, term: 2, proposed: true }]);
+    expect(appended).toEqual([
+      { type: 'entries-appended', first: 4, last: 6, term: 2, proposed: true },
+    ]);
     expect(lone.node.peekReady().entries.map(({ index }) => index)).toEqual([4, 5, 6]);
   });
 
   it('with a change in it waits for the change at its own place', () => {
     const lone = leader();
-    const data = encodeConfChange({ version: 2, transition: 'auto', changes: [{ type: 'add-node', nodeId: id(4) }], context: EMPTY_BYTES });
+    const data = encodeConfChange({
+      version: 2,
+      transition: 'auto',
+      changes: [{ type: 'add-node', nodeId: id(4) }],
+      context: EMPTY_BYTES,
+    });
     lone.node.proposeBatch([
       { type: 'EntryNormal', data: utf8('a') },
       { type: 'EntryNormal', data: utf8('b') },

@@ -19,7 +19,12 @@ export function handleSnapshot(core: RaftState, message: MsgSnap): void {
   const { snapshot } = message;
   const isRestored = restore(core, snapshot);
   const type = isRestored ? 'snapshot-restored' : 'snapshot-ignored';
-  core.emit({ type, commit: core.log.committed, index: snapshot.index, snapshotTerm: snapshot.term });
+  core.emit({
+    type,
+    commit: core.log.committed,
+    index: snapshot.index,
+    snapshotTerm: snapshot.term,
+  });
   acknowledge(core, message.from, isRestored ? core.log.lastIndex() : core.log.committed);
 }
 
@@ -33,7 +38,10 @@ function restore(core: RaftState, snapshot: Snapshot): boolean {
     becomeFollower(core, termOf(core.term + 1), NO_NODE, 'snapshot-as-non-follower');
     return false;
   }
-  const isMember = confState.voters.includes(core.id) || confState.learners.includes(core.id) || confState.votersOutgoing.includes(core.id);
+  const isMember =
+    confState.voters.includes(core.id) ||
+    confState.learners.includes(core.id) ||
+    confState.votersOutgoing.includes(core.id);
   if (!isMember) {
     // It would make this node believe that it was never a member.
     core.emit({ type: 'snapshot-without-self', index });
@@ -42,16 +50,33 @@ function restore(core: RaftState, snapshot: Snapshot): boolean {
   if (log.matches({ term: snapshotTerm, index })) {
     // The log has it all: only the commit index is news.
     const last = log.lastId();
-    core.emit({ type: 'snapshot-fast-forwarded', commit: log.committed, lastIndex: last.index, lastTerm: last.term, index, snapshotTerm });
+    core.emit({
+      type: 'snapshot-fast-forwarded',
+      commit: log.committed,
+      lastIndex: last.index,
+      lastTerm: last.term,
+      index,
+      snapshotTerm,
+    });
     log.commitTo(index, 'snapshot');
     return false;
   }
   log.restore(snapshot);
   const config = restoreConfiguration(confState);
   const restored = switchConfiguration(core, config, new Set());
-  assert(isSameConfState(restored, confState), 'a restored configuration says what the snapshot said');
+  assert(
+    isSameConfState(restored, confState),
+    'a restored configuration says what the snapshot said',
+  );
   const last = log.lastId();
-  core.emit({ type: 'snapshot-restored-to-log', commit: log.committed, lastIndex: last.index, lastTerm: last.term, index, snapshotTerm });
+  core.emit({
+    type: 'snapshot-restored-to-log',
+    commit: log.committed,
+    lastIndex: last.index,
+    lastTerm: last.term,
+    index,
+    snapshotTerm,
+  });
   return true;
 }
 
@@ -65,7 +90,10 @@ export function appliedTo(core: RaftState, index: LogIndex, size: number): void 
   // it.
   const error = propose(core, role, [{ type: 'EntryConfChangeV2', data: EMPTY_BYTES }]);
   if (error === undefined) broadcastAppend(core, role);
-  core.emit({ type: error === undefined ? 'auto-leave-started' : 'auto-leave-refused', config: core.config });
+  core.emit({
+    type: error === undefined ? 'auto-leave-started' : 'auto-leave-refused',
+    config: core.config,
+  });
 }
 
 /** A snapshot is durable and applied. */

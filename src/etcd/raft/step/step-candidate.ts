@@ -27,7 +27,12 @@ export function stepCandidate(core: RaftState, role: CandidateRole, message: Mes
       handleVoteResponse(core, role, message);
       return undefined;
     case 'MsgTimeoutNow':
-      core.emit({ type: 'timeout-now-ignored', term: core.term, role: role.type, peer: message.from });
+      core.emit({
+        type: 'timeout-now-ignored',
+        term: core.term,
+        role: role.type,
+        peer: message.from,
+      });
       return undefined;
     default:
       return undefined;
@@ -35,7 +40,8 @@ export function stepCandidate(core: RaftState, role: CandidateRole, message: Mes
 }
 
 function handleVoteResponse(core: RaftState, role: CandidateRole, message: MsgVoteResp): void {
-  const isMine = message.type === (role.type === 'pre-candidate' ? 'MsgPreVoteResp' : 'MsgVoteResp');
+  const isMine =
+    message.type === (role.type === 'pre-candidate' ? 'MsgPreVoteResp' : 'MsgVoteResp');
   if (!isMine) return; // an answer to the other kind of campaign
   const result = countVote(core, role, message);
   if (result === 'lost') {

@@ -20,7 +20,8 @@ export function stepFollower(core: RaftState, message: Message): StepResult {
       hearLeader(core, message);
       return undefined;
     case 'MsgTransferLeader':
-      if (core.lead === NO_NODE) core.emit({ type: 'transfer-dropped-without-leader', term: core.term });
+      if (core.lead === NO_NODE)
+        core.emit({ type: 'transfer-dropped-without-leader', term: core.term });
       else send(core, { ...message, to: core.lead, term: core.term });
       return undefined;
     case 'MsgForgetLeader':
@@ -32,8 +33,15 @@ export function stepFollower(core: RaftState, message: Message): StepResult {
       startElection(core, 'transfer', core.electionElapsed);
       return undefined;
     case 'MsgReadIndex':
-      if (core.lead === NO_NODE) core.emit({ type: 'read-dropped-without-leader', term: core.term });
-      else send(core, { ...message, from: message.from === NO_NODE ? core.id : message.from, to: core.lead, term: termOf(0) });
+      if (core.lead === NO_NODE)
+        core.emit({ type: 'read-dropped-without-leader', term: core.term });
+      else
+        send(core, {
+          ...message,
+          from: message.from === NO_NODE ? core.id : message.from,
+          to: core.lead,
+          term: termOf(0),
+        });
       return undefined;
     case 'MsgReadIndexResp':
       core.readStates.push({ index: message.index, context: message.context });
@@ -53,7 +61,12 @@ function forwardProposal(core: RaftState, message: MsgProp): StepResult {
     core.emit({ type: 'proposal-not-forwarded', leader: core.lead, term: core.term });
     return dropped('forwarding-disabled');
   }
-  send(core, { ...message, from: message.from === NO_NODE ? core.id : message.from, to: core.lead, term: termOf(0) });
+  send(core, {
+    ...message,
+    from: message.from === NO_NODE ? core.id : message.from,
+    to: core.lead,
+    term: termOf(0),
+  });
   return undefined;
 }
 

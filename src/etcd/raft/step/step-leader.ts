@@ -4,7 +4,12 @@ import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole, Votes } from '#etcd/raft/core.ts';
 import type { StepResult } from '#etcd/raft/error.ts';
-import { handleAppendResponse, handleHeartbeatResponse, handleSnapshotStatus, handleUnreachable } from '#etcd/raft/step/leader-answers.ts';
+import {
+  handleAppendResponse,
+  handleHeartbeatResponse,
+  handleSnapshotStatus,
+  handleUnreachable,
+} from '#etcd/raft/step/leader-answers.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { propose } from '#etcd/raft/proposal.ts';
 import { jointVote } from '#etcd/raft/membership/quorum.ts';
@@ -49,7 +54,14 @@ function stepPeer(
   role: LeaderRole,
   message: Extract<
     Message,
-    { readonly type: 'MsgAppResp' | 'MsgHeartbeatResp' | 'MsgSnapStatus' | 'MsgUnreachable' | 'MsgTransferLeader' }
+    {
+      readonly type:
+        | 'MsgAppResp'
+        | 'MsgHeartbeatResp'
+        | 'MsgSnapStatus'
+        | 'MsgUnreachable'
+        | 'MsgTransferLeader';
+    }
   >,
 ): void {
   const progress = role.progress.get(message.from);

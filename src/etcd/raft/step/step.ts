@@ -28,7 +28,8 @@ export function step(core: RaftState, message: Message): StepResult {
       startElection(core, 'asked', core.electionElapsed);
       return undefined;
     case 'MsgStorageAppendResp':
-      if (message.index !== 0) core.log.unstable.stableTo({ term: message.logTerm, index: message.index });
+      if (message.index !== 0)
+        core.log.unstable.stableTo({ term: message.logTerm, index: message.index });
       if (message.snapshot !== undefined) appliedSnapshot(core, message.snapshot);
       return undefined;
     case 'MsgStorageApplyResp':
@@ -46,7 +47,9 @@ export function step(core: RaftState, message: Message): StepResult {
 function stepRole(core: RaftState, message: Message): StepResult {
   const { role } = core;
   if (role.type === 'leader') return stepLeader(core, role, message);
-  return role.type === 'follower' ? stepFollower(core, message) : stepCandidate(core, role, message);
+  return role.type === 'follower'
+    ? stepFollower(core, message)
+    : stepCandidate(core, role, message);
 }
 
 /** Follows a higher term. Returns false if the message is to be ignored. */
@@ -58,7 +61,13 @@ function enterHigherTerm(core: RaftState, message: Message): boolean {
   }
   // A granted pre-vote carries the term that would be campaigned in, which nobody has entered.
   if (type === 'MsgPreVoteResp' && !message.reject) return true;
-  core.emit({ type: 'higher-term-received', term: core.term, message: type, peer: from, messageTerm: term });
+  core.emit({
+    type: 'higher-term-received',
+    term: core.term,
+    message: type,
+    peer: from,
+    messageTerm: term,
+  });
   if (core.settings.broken.leadIntoHigherTerm === true && core.role.type === 'leader') {
     core.term = term;
     return false;
@@ -90,10 +99,17 @@ function answerLowerTerm(core: RaftState, message: Message): void {
     rejectOldPreVote(core, message);
   } else if (type === 'MsgStorageAppendResp') {
     // Entries of an old term may be replaced by a write that is still under way; a snapshot cannot be.
-    if (message.index !== 0) core.emit({ type: 'lower-term-append-ignored', term: core.term, messageTerm: term });
+    if (message.index !== 0)
+      core.emit({ type: 'lower-term-append-ignored', term: core.term, messageTerm: term });
     if (message.snapshot !== undefined) appliedSnapshot(core, message.snapshot);
   } else {
-    core.emit({ type: 'lower-term-ignored', term: core.term, message: type, peer: from, messageTerm: term });
+    core.emit({
+      type: 'lower-term-ignored',
+      term: core.term,
+      message: type,
+      peer: from,
+      messageTerm: term,
+    });
   }
 }
 
@@ -105,5 +121,6 @@ function handleApplied(core: RaftState, message: MsgStorageApplyResp): void {
   if (last === undefined) return;
   const before = core.role;
   appliedTo(core, last.index, entriesSize(message.entries));
-  if (before.type === 'leader') before.uncommittedSize = Math.max(0, before.uncommittedSize - payloadsSize(message.entries));
+  if (before.type === 'leader')
+    before.uncommittedSize = Math.max(0, before.uncommittedSize - payloadsSize(message.entries));
 }

@@ -15,7 +15,11 @@ export function tick(core: RaftState): void {
 
 function tickElection(core: RaftState): void {
   core.electionElapsed += 1;
-  if (core.electionElapsed < core.randomizedElectionTimeout || unpromotableReason(core) !== undefined) return;
+  if (
+    core.electionElapsed < core.randomizedElectionTimeout ||
+    unpromotableReason(core) !== undefined
+  )
+    return;
   const ticks = core.electionElapsed;
   core.electionElapsed = 0;
   startElection(core, 'timeout', ticks);

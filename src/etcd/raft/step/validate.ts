@@ -7,14 +7,23 @@ import { DecodeError } from '#base/codec.ts';
 import { decodeConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
 import { malformed, type StepResult } from '#etcd/raft/error.ts';
-import { MESSAGE_TYPES, type Message, type MessageType, type MsgApp, type MsgProp, type MsgSnap } from '#etcd/raft/message.ts';
+import {
+  MESSAGE_TYPES,
+  type Message,
+  type MessageType,
+  type MsgApp,
+  type MsgProp,
+  type MsgSnap,
+} from '#etcd/raft/message.ts';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(MESSAGE_TYPES);
 
 /** Checks a message from another node against itself and against what this node knows for certain. */
 export function checkMessage(core: RaftState, message: Message): StepResult {
-  if (!KNOWN_TYPES.has(message.type)) return { type: 'unknown-message', message: String(message.type) };
-  if (message.term === 0 && isBoundToTerm(core, message.type)) return malformed(message.type, 'term', 1, 0);
+  if (!KNOWN_TYPES.has(message.type))
+    return { type: 'unknown-message', message: String(message.type) };
+  if (message.term === 0 && isBoundToTerm(core, message.type))
+    return malformed(message.type, 'term', 1, 0);
   switch (message.type) {
     case 'MsgApp':
       return checkAppend(message);
@@ -23,13 +32,21 @@ export function checkMessage(core: RaftState, message: Message): StepResult {
     case 'MsgAppResp': {
       // A leader's log only grows: nobody can have more of it than itself, or refuse more of it than it sent.
       const last = core.log.lastIndex();
-      if (core.role.type !== 'leader' || message.term !== core.term || message.index <= last) return undefined;
-      return malformed(message.type, message.reject ? 'rejected index' : 'acknowledged index', last, message.index);
+      if (core.role.type !== 'leader' || message.term !== core.term || message.index <= last)
+        return undefined;
+      return malformed(
+        message.type,
+        message.reject ? 'rejected index' : 'acknowledged index',
+        last,
+        message.index,
+      );
     }
     case 'MsgProp':
       return checkProposal(message);
     case 'MsgReadIndex':
-      return message.context.length === 0 ? malformed(message.type, 'length of the context', 1, 0) : undefined;
+      return message.context.length === 0
+        ? malformed(message.type, 'length of the context', 1, 0)
+        : undefined;
     default:
       return undefined;
   }
@@ -61,16 +78,20 @@ function isBoundToTerm(core: RaftState, type: MessageType): boolean {
 
 /** A snapshot whose configuration contradicts itself would stop this node in the middle of installing it. */
 function checkSnapshot({ snapshot, term }: MsgSnap): StepResult {
-  if (snapshot.term > term) return malformed('MsgSnap', 'term of the snapshot', term, snapshot.term);
+  if (snapshot.term > term)
+    return malformed('MsgSnap', 'term of the snapshot', term, snapshot.term);
   const { voters, votersOutgoing, learners, learnersNext } = snapshot.confState;
   for (const ids of [voters, votersOutgoing, learners, learnersNext]) {
     const different = new Set(ids).size;
-    if (different !== ids.length) return malformed('MsgSnap', 'number of different ids in a list', ids.length, different);
+    if (different !== ids.length)
+      return malformed('MsgSnap', 'number of different ids in a list', ids.length, different);
   }
   const both = learners.filter((id) => voters.includes(id) || votersOutgoing.includes(id)).length;
   if (both > 0) return malformed('MsgSnap', 'number of learners that are voters', 0, both);
   const lost = learnersNext.filter((id) => !votersOutgoing.includes(id)).length;
-  return lost > 0 ? malformed('MsgSnap', 'number of next learners outside of the outgoing half', 0, lost) : undefined;
+  return lost > 0
+    ? malformed('MsgSnap', 'number of next learners outside of the outgoing half', 0, lost)
+    : undefined;
 }
 
 function checkAppend(message: MsgApp): StepResult {
@@ -82,7 +103,9 @@ function checkAppend(message: MsgApp): StepResult {
     if (entry.term < term) return malformed('MsgApp', 'term of an entry', term, entry.term);
     ({ term } = entry);
   }
-  return term > message.term ? malformed('MsgApp', 'term of the last entry', message.term, term) : undefined;
+  return term > message.term
+    ? malformed('MsgApp', 'term of the last entry', message.term, term)
+    : undefined;
 }
 
 /** A leader reads configuration changes when they are proposed; one that cannot be read must not stop it. */

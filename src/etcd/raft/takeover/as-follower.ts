@@ -17,7 +17,8 @@ type FromLeader = MsgApp | MsgHeartbeat | MsgSnap;
  */
 function follow(core: RaftState, { from, term }: FromLeader): void {
   if (term > core.term) becomeFollower(core, term, from, 'higher-term');
-  else if (core.role.type !== 'follower') becomeFollower(core, core.term, from, 'leader-of-this-term');
+  else if (core.role.type !== 'follower')
+    becomeFollower(core, core.term, from, 'leader-of-this-term');
   core.electionElapsed = 0;
   if (core.lead === from) return;
   core.lead = from;
@@ -66,20 +67,47 @@ function takeOver(core: RaftState, message: MsgApp): boolean {
 function refuse(core: RaftState, message: MsgApp): boolean {
   follow(core, message);
   const { index, logTerm, from } = message;
-  const hint = core.log.findConflictByTerm(logIndex(Math.min(index - 1, core.log.lastIndex())), logTerm);
+  const hint = core.log.findConflictByTerm(
+    logIndex(Math.min(index - 1, core.log.lastIndex())),
+    logTerm,
+  );
   const ownTerm = core.log.termOrZero(index);
-  core.emit({ type: 'append-rejected', ownTerm, index, logTerm, peer: from, hint: hint.index, hintTerm: hint.term });
-  const answer = { term: core.term, index, reject: true, rejectHint: hint.index, logTerm: hint.term };
+  core.emit({
+    type: 'append-rejected',
+    ownTerm,
+    index,
+    logTerm,
+    peer: from,
+    hint: hint.index,
+    hintTerm: hint.term,
+  });
+  const answer = {
+    term: core.term,
+    index,
+    reject: true,
+    rejectHint: hint.index,
+    logTerm: hint.term,
+  };
   sendAfterAppend(core, { type: 'MsgAppResp', from: core.id, to: from, ...answer });
   return true;
 }
 
 /** Obeys a leader whose term is over. */
-export function decideHeartbeat(core: RaftState, message: MsgHeartbeat, { does }: ManualAction): boolean {
+export function decideHeartbeat(
+  core: RaftState,
+  message: MsgHeartbeat,
+  { does }: ManualAction,
+): boolean {
   if (does !== 'append' || message.term >= core.term) return false;
   follow(core, message);
   core.log.commitTo(logIndex(Math.min(message.commit, core.log.lastIndex())), 'told-by-leader');
-  send(core, { type: 'MsgHeartbeatResp', from: core.id, to: message.from, term: message.term, context: message.context });
+  send(core, {
+    type: 'MsgHeartbeatResp',
+    from: core.id,
+    to: message.from,
+    term: message.term,
+    context: message.context,
+  });
   return true;
 }
 

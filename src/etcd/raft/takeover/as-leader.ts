@@ -22,19 +22,35 @@ function commitUpTo(core: RaftState, role: LeaderRole, index: number): boolean {
   const previous = log.committed;
   log.advanceCommit(to);
   const acks: NodeId[] = [];
-  for (const [id, { match }] of role.progress) if (match >= to && isVoter(core.config, id)) acks.push(id);
-  core.emit({ type: 'commit-advanced', previous, index: to, reason: 'quorum', acks: acks.sort(compareIds) });
+  for (const [id, { match }] of role.progress)
+    if (match >= to && isVoter(core.config, id)) acks.push(id);
+  core.emit({
+    type: 'commit-advanced',
+    previous,
+    index: to,
+    reason: 'quorum',
+    acks: acks.sort(compareIds),
+  });
   releasePostponedReads(core, role);
   return true;
 }
 
 /** Commits more or less than a majority has, or takes a refusal for a yes. */
-export function decideAnswer(core: RaftState, message: MsgAppResp, { does, index }: ManualAction): boolean {
+export function decideAnswer(
+  core: RaftState,
+  message: MsgAppResp,
+  { does, index }: ManualAction,
+): boolean {
   const { role } = core;
   const progress = role.type === 'leader' ? role.progress.get(message.from) : undefined;
   if (role.type !== 'leader' || progress === undefined || message.term !== core.term) return false;
   if (does === 'count' && message.reject) {
-    handleAppendResponse(core, role, { ...message, reject: false, index: core.log.lastIndex() }, progress);
+    handleAppendResponse(
+      core,
+      role,
+      { ...message, reject: false, index: core.log.lastIndex() },
+      progress,
+    );
     return true;
   }
   if (does !== 'commit' || message.reject || index === undefined) return false;
@@ -48,14 +64,23 @@ export function decideAnswer(core: RaftState, message: MsgAppResp, { does, index
 /** Calls a proposal committed as soon as it stands in the own log. */
 export function decideProposal(core: RaftState, message: MsgProp, { does }: ManualAction): boolean {
   const { role } = core;
-  if (role.type !== 'leader' || does !== 'commit' || propose(core, role, message.entries) !== undefined) return false;
+  if (
+    role.type !== 'leader' ||
+    does !== 'commit' ||
+    propose(core, role, message.entries) !== undefined
+  )
+    return false;
   commitUpTo(core, role, core.log.lastIndex());
   broadcastAppend(core, role);
   return true;
 }
 
 /** Answers a read out of what it has itself. */
-export function decideRead(core: RaftState, message: MsgReadIndex, { does }: ManualAction): boolean {
+export function decideRead(
+  core: RaftState,
+  message: MsgReadIndex,
+  { does }: ManualAction,
+): boolean {
   if (core.role.type !== 'leader' || does !== 'answer') return false;
   answerRead(core, { from: message.from, context: message.context }, core.log.committed, [core.id]);
   return true;

@@ -24,7 +24,8 @@ import {
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** A node in term 3 with a log of terms 1, 2, 2. */
-const follower = (start: NodeStart = {}): TestNode => new TestNode({ log: [1, 2, 2], term: 3, ...start });
+const follower = (start: NodeStart = {}): TestNode =>
+  new TestNode({ log: [1, 2, 2], term: 3, ...start });
 const candidate = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
   const lone = follower({ voters });
   lone.node.campaign();
@@ -48,15 +49,55 @@ function decided(lone: TestNode, message: Message, decision?: ManualAction) {
 describe('the right decision', () => {
   it.each<readonly [string, () => TestNode, Message, ManualAction]>([
     ['a vote', follower, msgVote('MsgVote', { from: 2, term: 4 }, 2, 3), { does: 'grant' }],
-    ['no vote', () => follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 3 }, 2, 3), { does: 'refuse' }],
-    ['no vote for an old log', follower, msgVote('MsgVote', { from: 2, term: 4 }, 1, 9), { does: 'refuse' }],
+    [
+      'no vote',
+      () => follower({ vote: 3 }),
+      msgVote('MsgVote', { from: 2, term: 3 }, 2, 3),
+      { does: 'refuse' },
+    ],
+    [
+      'no vote for an old log',
+      follower,
+      msgVote('MsgVote', { from: 2, term: 4 }, 1, 9),
+      { does: 'refuse' },
+    ],
     ['a pre-vote', follower, msgVote('MsgPreVote', { from: 2, term: 4 }, 2, 3), { does: 'grant' }],
-    ['entries that fit', follower, msgApp({ from: 2, term: 3 }, 2, 3, entriesOf(4, [3]), 2), { does: 'append' }],
-    ['entries in the place of others', follower, msgApp({ from: 2, term: 3 }, 1, 1, entriesOf(2, [3])), { does: 'append' }],
-    ['entries behind a hole', follower, msgApp({ from: 2, term: 3 }, 3, 7, entriesOf(8, [3])), { does: 'refuse' }],
-    ['a vote too few', candidate, msgVoteResp('MsgVoteResp', { from: 2, term: 4 }), { does: 'wait' }],
-    ['a majority', () => candidate([1, 2, 3]), msgVoteResp('MsgVoteResp', { from: 2, term: 4 }), { does: 'lead' }],
-    ['a majority that has an entry', () => leader([1, 2, 3]), msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 5 }],
+    [
+      'entries that fit',
+      follower,
+      msgApp({ from: 2, term: 3 }, 2, 3, entriesOf(4, [3]), 2),
+      { does: 'append' },
+    ],
+    [
+      'entries in the place of others',
+      follower,
+      msgApp({ from: 2, term: 3 }, 1, 1, entriesOf(2, [3])),
+      { does: 'append' },
+    ],
+    [
+      'entries behind a hole',
+      follower,
+      msgApp({ from: 2, term: 3 }, 3, 7, entriesOf(8, [3])),
+      { does: 'refuse' },
+    ],
+    [
+      'a vote too few',
+      candidate,
+      msgVoteResp('MsgVoteResp', { from: 2, term: 4 }),
+      { does: 'wait' },
+    ],
+    [
+      'a majority',
+      () => candidate([1, 2, 3]),
+      msgVoteResp('MsgVoteResp', { from: 2, term: 4 }),
+      { does: 'lead' },
+    ],
+    [
+      'a majority that has an entry',
+      () => leader([1, 2, 3]),
+      msgAppResp({ from: 2, term: 4 }, 5),
+      { does: 'commit', index: 5 },
+    ],
     ['no majority yet', leader, msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 0 }],
     ['somebody in a later term', leader, msgHeartbeat({ from: 2, term: 6 }), { does: 'step-down' }],
     ['a refusal', leader, msgReject({ from: 2, term: 4 }, 3, 1, 1), { does: 'resend' }],
@@ -66,7 +107,9 @@ describe('the right decision', () => {
     const guess = { rejectHint: 0, logTerm: 0 };
     const tidy = ({ sent, ...rest }: typeof own) => ({
       ...rest,
-      sent: sent.map((each) => (each.type === 'MsgAppResp' && each.reject ? { ...each, ...guess } : each)),
+      sent: sent.map((each) =>
+        each.type === 'MsgAppResp' && each.reject ? { ...each, ...guess } : each,
+      ),
     });
     expect(tidy(byHand)).toEqual(tidy(own));
   });
@@ -74,47 +117,83 @@ describe('the right decision', () => {
 
 describe('a wrong decision is carried out', () => {
   it('two votes in a term, and one in a term that is over', () => {
-    const second = decided(follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 3 }, 2, 3), { does: 'grant' });
+    const second = decided(follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 3 }, 2, 3), {
+      does: 'grant',
+    });
     expect(second.status.vote).toBe(id(2));
     expect(sentTo(second.sent, 2, 'MsgVoteResp')).toMatchObject([{ term: 3, reject: false }]);
-    const late = decided(follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 2 }, 2, 3), { does: 'grant' });
+    const late = decided(follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 2 }, 2, 3), {
+      does: 'grant',
+    });
     expect(late.status).toMatchObject({ term: 3, vote: id(3) });
     expect(sentTo(late.sent, 2, 'MsgVoteResp')).toMatchObject([{ term: 2, reject: false }]);
   });
 
   it('a message that never came changes nothing', () => {
     const before = follower().status;
-    const { status, sent } = decided(follower(), msgVote('MsgVote', { from: 2, term: 9 }, 9, 9), { does: 'ignore' });
-    expect({ status, sent }).toMatchObject({ status: { term: before.term, vote: before.vote }, sent: [] });
+    const { status, sent } = decided(follower(), msgVote('MsgVote', { from: 2, term: 9 }, 9, 9), {
+      does: 'ignore',
+    });
+    expect({ status, sent }).toMatchObject({
+      status: { term: before.term, vote: before.vote },
+      sent: [],
+    });
   });
 
   it('entries behind another one, and what is committed stays', () => {
-    const strange = decided(follower(), msgApp({ from: 2, term: 3 }, 3, 3, entriesOf(4, [3]), 4), { does: 'append' });
+    const strange = decided(follower(), msgApp({ from: 2, term: 3 }, 3, 3, entriesOf(4, [3]), 4), {
+      does: 'append',
+    });
     expect(strange).toMatchObject({ log: [1, 2, 2, 3], status: { commit: 4 } });
     const ahead = follower({ log: [1, 2, 3], term: 4, commit: 2 });
-    const old = decided(ahead, msgApp({ from: 2, term: 2 }, 1, 1, entriesOf(2, [1, 2])), { does: 'append' });
+    const old = decided(ahead, msgApp({ from: 2, term: 2 }, 1, 1, entriesOf(2, [1, 2])), {
+      does: 'append',
+    });
     expect(old).toMatchObject({ log: [1, 2, 2], status: { term: 4, commit: 2 } });
     expect(sentTo(old.sent, 2, 'MsgAppResp')).toMatchObject([{ term: 2, index: 3, reject: false }]);
   });
 
   it('a word for what is not stored', () => {
-    const { log, sent } = decided(follower(), msgApp({ from: 2, term: 3 }, 2, 3, entriesOf(4, [3, 3])), { does: 'acknowledge' });
-    expect({ log, sent }).toMatchObject({ log: [1, 2, 2], sent: [{ type: 'MsgAppResp', index: 5, reject: false }] });
-    const kept = decided(follower(), msgSnap({ from: 2, term: 3 }, snapshotAt(9, 3, [1, 2, 3])), { does: 'acknowledge' });
-    expect(kept).toMatchObject({ log: [1, 2, 2], sent: [{ type: 'MsgAppResp', index: 9, reject: false }] });
+    const { log, sent } = decided(
+      follower(),
+      msgApp({ from: 2, term: 3 }, 2, 3, entriesOf(4, [3, 3])),
+      { does: 'acknowledge' },
+    );
+    expect({ log, sent }).toMatchObject({
+      log: [1, 2, 2],
+      sent: [{ type: 'MsgAppResp', index: 5, reject: false }],
+    });
+    const kept = decided(follower(), msgSnap({ from: 2, term: 3 }, snapshotAt(9, 3, [1, 2, 3])), {
+      does: 'acknowledge',
+    });
+    expect(kept).toMatchObject({
+      log: [1, 2, 2],
+      sent: [{ type: 'MsgAppResp', index: 9, reject: false }],
+    });
   });
 
   it('leads without votes, and on in a term of others', () => {
-    const few = decided(candidate(), msgVoteResp('MsgVoteResp', { from: 2, term: 4 }, true), { does: 'lead' });
+    const few = decided(candidate(), msgVoteResp('MsgVoteResp', { from: 2, term: 4 }, true), {
+      does: 'lead',
+    });
     expect(few.status).toMatchObject({ role: 'leader', term: 4 });
     const on = decided(leader(), msgHeartbeat({ from: 2, term: 7 }), { does: 'lead' });
     expect(on.status).toMatchObject({ role: 'leader', term: 7 });
   });
 
   it('commits what a minority has, and what a follower refused', () => {
-    expect(decided(leader(), msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 5 }).status.commit).toBe(5);
-    expect(decided(leader([1, 2, 3]), msgReject({ from: 2, term: 4 }, 3, 1, 1), { does: 'count' }).status.commit).toBe(5);
-    expect(decided(leader(), msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 99 }).status.commit).toBe(5);
+    expect(
+      decided(leader(), msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 5 }).status
+        .commit,
+    ).toBe(5);
+    expect(
+      decided(leader([1, 2, 3]), msgReject({ from: 2, term: 4 }, 3, 1, 1), { does: 'count' }).status
+        .commit,
+    ).toBe(5);
+    expect(
+      decided(leader(), msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 99 }).status
+        .commit,
+    ).toBe(5);
   });
 
   it('one that does not fit the message or the role is the own step', () => {

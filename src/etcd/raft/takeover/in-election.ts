@@ -17,13 +17,24 @@ import { ballotOf } from '#etcd/raft/elections/vote.ts';
 export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAction): boolean {
   if (does !== 'grant' && does !== 'refuse') return false;
   const isReal = message.type === 'MsgVote';
-  if (isReal && message.term > core.term) becomeFollower(core, message.term, NO_NODE, 'higher-term');
+  if (isReal && message.term > core.term)
+    becomeFollower(core, message.term, NO_NODE, 'higher-term');
   const reject = does === 'refuse';
   const ballot = ballotOf(core, message);
-  core.emit(reject ? { type: 'vote-rejected', ...ballot, reason: refusalFor(core, message) } : { type: 'vote-cast', ...ballot });
+  core.emit(
+    reject
+      ? { type: 'vote-rejected', ...ballot, reason: refusalFor(core, message) }
+      : { type: 'vote-cast', ...ballot },
+  );
   const type = isReal ? 'MsgVoteResp' : 'MsgPreVoteResp';
   // A candidate counts only answers of the term that it asked in, so a vote in a term that is over has to name that.
-  sendAfterAppend(core, { type, from: core.id, to: message.from, term: reject ? core.term : message.term, reject });
+  sendAfterAppend(core, {
+    type,
+    from: core.id,
+    to: message.from,
+    term: reject ? core.term : message.term,
+    reject,
+  });
   if (!reject && isReal && message.term === core.term) {
     core.vote = message.from;
     core.electionElapsed = 0;
@@ -32,16 +43,28 @@ export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAc
 }
 
 /** The reason that a refusal out of the blue is nearest to: the trace has no word for a whim. */
-const refusalFor = (core: RaftState, message: MsgVote): 'lower-term' | 'voted-for-other' | 'log-not-up-to-date' => {
+const refusalFor = (
+  core: RaftState,
+  message: MsgVote,
+): 'lower-term' | 'voted-for-other' | 'log-not-up-to-date' => {
   if (message.term < core.term) return 'lower-term';
-  return core.vote !== NO_NODE && core.vote !== message.from ? 'voted-for-other' : 'log-not-up-to-date';
+  return core.vote !== NO_NODE && core.vote !== message.from
+    ? 'voted-for-other'
+    : 'log-not-up-to-date';
 };
 
 /** Leads without a majority, or does not lead with one. Before the election itself, leading means to begin it. */
-export function decideCount(core: RaftState, message: MsgVoteResp, { does }: ManualAction): boolean {
+export function decideCount(
+  core: RaftState,
+  message: MsgVoteResp,
+  { does }: ManualAction,
+): boolean {
   const { role } = core;
   if (role.type !== 'candidate' && role.type !== 'pre-candidate') return false;
-  if ((message.type === 'MsgVoteResp') !== (role.type === 'candidate') || (does !== 'lead' && does !== 'wait' && does !== 'step-down'))
+  if (
+    (message.type === 'MsgVoteResp') !== (role.type === 'candidate') ||
+    (does !== 'lead' && does !== 'wait' && does !== 'step-down')
+  )
     return false;
   countVote(core, role, message);
   if (does === 'step-down') becomeFollower(core, core.term, NO_NODE, 'election-lost');
@@ -53,7 +76,13 @@ export function decideCount(core: RaftState, message: MsgVoteResp, { does }: Man
 /** Goes on leading, or begins to, in a term in which it hears of somebody else. */
 export function decideTerm(core: RaftState, message: Message, { does }: ManualAction): boolean {
   const { role } = core;
-  if (does !== 'lead' || message.term < core.term || message.type === 'MsgVoteResp' || message.type === 'MsgPreVoteResp') return false;
+  if (
+    does !== 'lead' ||
+    message.term < core.term ||
+    message.type === 'MsgVoteResp' ||
+    message.type === 'MsgPreVoteResp'
+  )
+    return false;
   if (role.type === 'leader' && message.term > core.term) {
     core.term = message.term;
     core.emit({ type: 'became-leader', term: core.term });

@@ -22,15 +22,21 @@ import {
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** What happens with the rule kept and with it broken. */
-function both<T>(rule: keyof BrokenRules, run: (broken: BrokenRules) => T): { readonly kept: T; readonly broken: T } {
+function both<T>(
+  rule: keyof BrokenRules,
+  run: (broken: BrokenRules) => T,
+): { readonly kept: T; readonly broken: T } {
   return { kept: run({}), broken: run({ [rule]: true }) };
 }
-const leaderOf = (broken: BrokenRules, start: NodeStart = {}): TestNode => new TestNode({ ...start, config: { broken } }).lead();
+const leaderOf = (broken: BrokenRules, start: NodeStart = {}): TestNode =>
+  new TestNode({ ...start, config: { broken } }).lead();
 const voters = [1, 2, 3, 4, 5];
 const joint = { version: 2, transition: 'joint-explicit', context: utf8('') } as const;
 
 describe('commits', () => {
-  it.each<readonly [keyof BrokenRules, readonly number[], readonly number[], readonly [number, number]]>([
+  it.each<
+    readonly [keyof BrokenRules, readonly number[], readonly number[], readonly [number, number]]
+  >([
     // rule, voters, who acknowledges the leader's first entry besides itself, the commit index kept and broken
     ['commitWithoutMajority', voters, [2], [0, 1]],
     ['commitWithoutMajority', voters, [], [0, 0]],
@@ -74,14 +80,20 @@ describe('commits', () => {
 describe('votes', () => {
   const votes = (start: NodeStart, from: number, logTerm: number): boolean => {
     const lone = new TestNode(start);
-    return sentTo(lone.step(msgVote('MsgVote', { from, term: 2 }, logTerm, 1)), from, 'MsgVoteResp')[0]?.reject === false;
+    return (
+      sentTo(lone.step(msgVote('MsgVote', { from, term: 2 }, logTerm, 1)), from, 'MsgVoteResp')[0]
+        ?.reject === false
+    );
   };
   it.each<readonly [keyof BrokenRules, NodeStart, number]>([
     ['forgetVoteOnRestart', { log: [1], term: 2, vote: 2 }, 1],
     ['voteTwice', { log: [1], term: 2, vote: 2 }, 1],
     ['voteForOutdatedLog', { log: [1], term: 2 }, 0],
   ])('%s', (rule, start, logTerm) => {
-    expect(both(rule, (broken) => votes({ ...start, config: { broken } }, 3, logTerm))).toEqual({ kept: false, broken: true });
+    expect(both(rule, (broken) => votes({ ...start, config: { broken } }, 3, logTerm))).toEqual({
+      kept: false,
+      broken: true,
+    });
   });
 });
 
@@ -89,7 +101,10 @@ describe('logs', () => {
   it('skipLogMatching: an entry after one of another term', () => {
     const found = both('skipLogMatching', (broken) => {
       const lone = new TestNode({ log: [1, 1], term: 3, config: { broken } });
-      lone.step(msgApp({ from: 2, term: 3 }, 2, 2, entriesOf(3, [3])), msgApp({ from: 2, term: 3 }, 2, 9, entriesOf(10, [3])));
+      lone.step(
+        msgApp({ from: 2, term: 3 }, 2, 2, entriesOf(3, [3])),
+        msgApp({ from: 2, term: 3 }, 2, 9, entriesOf(10, [3])),
+      );
       return lone.logTerms;
     });
     expect(found).toEqual({ kept: [1, 1], broken: [1, 1, 3] });
@@ -98,7 +113,11 @@ describe('logs', () => {
   it('keepConflicting: own entries stay where the leader’s differ, and are acknowledged', () => {
     const found = both('keepConflicting', (broken) => {
       const lone = new TestNode({ log: [1, 1, 1], term: 3, config: { broken } });
-      const [answer] = sentTo(lone.step(msgApp({ from: 2, term: 3 }, 1, 1, entriesOf(2, [2, 2]))), 2, 'MsgAppResp');
+      const [answer] = sentTo(
+        lone.step(msgApp({ from: 2, term: 3 }, 1, 1, entriesOf(2, [2, 2]))),
+        2,
+        'MsgAppResp',
+      );
       return [lone.logTerms, answer?.index, answer?.reject];
     });
     expect(found).toEqual({ kept: [[1, 2, 2], 3, false], broken: [[1, 1, 1], 3, false] });
@@ -123,6 +142,9 @@ describe('leaders', () => {
       const { role, term, lead } = lone.status;
       return { role, term, lead };
     });
-    expect(found).toEqual({ kept: { role: 'follower', term: 7, lead: NO_NODE }, broken: { role: 'leader', term: 7, lead: id(1) } });
+    expect(found).toEqual({
+      kept: { role: 'follower', term: 7, lead: NO_NODE },
+      broken: { role: 'leader', term: 7, lead: id(1) },
+    });
   });
 });

@@ -7,7 +7,16 @@ import { createPrng } from '#base/prng.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
-import type { Message, MessageType, MsgApp, MsgAppResp, MsgHeartbeat, MsgSnap, MsgVote, MsgVoteResp } from '#etcd/raft/message.ts';
+import type {
+  Message,
+  MessageType,
+  MsgApp,
+  MsgAppResp,
+  MsgHeartbeat,
+  MsgSnap,
+  MsgVote,
+  MsgVoteResp,
+} from '#etcd/raft/message.ts';
 import { RaftLog } from '#etcd/raft/log/raft-log.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
 import type { RaftConfig } from '#etcd/raft/start.ts';
@@ -24,9 +33,13 @@ export const entry = (at: number, index: number, data: Bytes | string = EMPTY_BY
 });
 
 /** Entries of these terms, from index `first` on. */
-export const entriesOf = (first: number, terms: readonly number[]): Entry[] => terms.map((at, i) => entry(at, first + i));
+export const entriesOf = (first: number, terms: readonly number[]): Entry[] =>
+  terms.map((at, i) => entry(at, first + i));
 
-export const idOf = (at: number, index: number): Pick<Entry, 'term' | 'index'> => ({ term: term(at), index: logIndex(index) });
+export const idOf = (at: number, index: number): Pick<Entry, 'term' | 'index'> => ({
+  term: term(at),
+  index: logIndex(index),
+});
 
 /** A log of which these terms are stored, and those come after them; its storage, and what it says. */
 export function logOf(
@@ -41,7 +54,10 @@ export function logOf(
   return { log, storage, events };
 }
 
-export const confState = (voters: readonly number[], learners: readonly number[] = []): ConfState => ({
+export const confState = (
+  voters: readonly number[],
+  learners: readonly number[] = [],
+): ConfState => ({
   voters: voters.map(id),
   votersOutgoing: [],
   learners: learners.map(id),
@@ -49,7 +65,12 @@ export const confState = (voters: readonly number[], learners: readonly number[]
   autoLeave: false,
 });
 
-export const snapshotAt = (index: number, at: number, voters: readonly number[], learners: readonly number[] = []): Snapshot => ({
+export const snapshotAt = (
+  index: number,
+  at: number,
+  voters: readonly number[],
+  learners: readonly number[] = [],
+): Snapshot => ({
   index: logIndex(index),
   term: term(at),
   confState: confState(voters, learners),
@@ -67,7 +88,13 @@ const envelope = ({ from, to = 1, term: at }: Ends): Pick<Message, 'from' | 'to'
   term: term(at),
 });
 
-export const msgApp = (ends: Ends, logTerm: number, index: number, entries: readonly Entry[] = [], commit = 0): MsgApp => ({
+export const msgApp = (
+  ends: Ends,
+  logTerm: number,
+  index: number,
+  entries: readonly Entry[] = [],
+  commit = 0,
+): MsgApp => ({
   type: 'MsgApp',
   ...envelope(ends),
   logTerm: term(logTerm),
@@ -83,27 +110,46 @@ export const msgAppResp = (ends: Ends, index: number): MsgAppResp => ({
   rejectHint: logIndex(0),
   logTerm: term(0),
 });
-export const msgReject = (ends: Ends, index: number, hint: number, hintTerm: number): MsgAppResp => ({
+export const msgReject = (
+  ends: Ends,
+  index: number,
+  hint: number,
+  hintTerm: number,
+): MsgAppResp => ({
   ...msgAppResp(ends, index),
   reject: true,
   rejectHint: logIndex(hint),
   logTerm: term(hintTerm),
 });
-export const msgVote = (type: MsgVote['type'], ends: Ends, logTerm: number, index: number, transfer = false): MsgVote => ({
+export const msgVote = (
+  type: MsgVote['type'],
+  ends: Ends,
+  logTerm: number,
+  index: number,
+  transfer = false,
+): MsgVote => ({
   type,
   ...envelope(ends),
   logTerm: term(logTerm),
   index: logIndex(index),
   transfer,
 });
-export const msgVoteResp = (type: MsgVoteResp['type'], ends: Ends, reject = false): MsgVoteResp => ({ type, ...envelope(ends), reject });
+export const msgVoteResp = (
+  type: MsgVoteResp['type'],
+  ends: Ends,
+  reject = false,
+): MsgVoteResp => ({ type, ...envelope(ends), reject });
 export const msgHeartbeat = (ends: Ends, commit = 0): MsgHeartbeat => ({
   type: 'MsgHeartbeat',
   ...envelope(ends),
   commit: logIndex(commit),
   context: EMPTY_BYTES,
 });
-export const msgSnap = (ends: Ends, snapshot: Snapshot): MsgSnap => ({ type: 'MsgSnap', ...envelope(ends), snapshot });
+export const msgSnap = (ends: Ends, snapshot: Snapshot): MsgSnap => ({
+  type: 'MsgSnap',
+  ...envelope(ends),
+  snapshot,
+});
 
 /** What a lone node is started with. */
 export interface NodeStart {
@@ -130,7 +176,17 @@ export class TestNode {
   readonly events: RaftEvent[] = [];
 
   constructor(start: NodeStart = {}) {
-    const { self = 1, voters = [1, 2, 3], learners = [], log = [], vote, commit = 0, applied = 0, config = {}, seed = 1 } = start;
+    const {
+      self = 1,
+      voters = [1, 2, 3],
+      learners = [],
+      log = [],
+      vote,
+      commit = 0,
+      applied = 0,
+      config = {},
+      seed = 1,
+    } = start;
     this.storage.append(entriesOf(1, log));
     const state = this.storage.state();
     const hardState = {
@@ -138,7 +194,11 @@ export class TestNode {
       vote: vote === undefined ? NO_NODE : id(vote),
       commit: logIndex(commit),
     };
-    this.storage = MemoryStorage.from({ ...state, hardState, snapshot: { ...state.snapshot, confState: confState(voters, learners) } });
+    this.storage = MemoryStorage.from({
+      ...state,
+      hardState,
+      snapshot: { ...state.snapshot, confState: confState(voters, learners) },
+    });
     this.node = RawNode.start({
       electionTicks: 10,
       heartbeatTicks: 1,
@@ -184,7 +244,13 @@ export class TestNode {
       const { role, term: at } = this.status;
       if ((type === 'MsgPreVoteResp') !== (role === 'pre-candidate')) continue;
       for (const from of this.node.configuration.voters) {
-        if (from !== this.node.id) this.step(msgVoteResp(type, { from: Number(from), term: type === 'MsgPreVoteResp' ? at + 1 : at }));
+        if (from !== this.node.id)
+          this.step(
+            msgVoteResp(type, {
+              from: Number(from),
+              term: type === 'MsgPreVoteResp' ? at + 1 : at,
+            }),
+          );
       }
     }
     return this;
@@ -196,7 +262,9 @@ export class TestNode {
 
   /** Events of one type, in order. */
   eventsOf<T extends RaftEventType>(type: T): Extract<RaftEvent, { readonly type: T }>[] {
-    return this.events.filter((event): event is Extract<RaftEvent, { readonly type: T }> => event.type === type);
+    return this.events.filter(
+      (event): event is Extract<RaftEvent, { readonly type: T }> => event.type === type,
+    );
   }
 
   /** Terms of all entries, unstable ones included. */
@@ -207,8 +275,18 @@ export class TestNode {
 }
 
 /** The message of a type, also where several types share one shape. */
-type MessageOf<T extends MessageType, M = Message> = M extends { readonly type: infer U } ? (T extends U ? M : never) : never;
+type MessageOf<T extends MessageType, M = Message> = M extends { readonly type: infer U }
+  ? T extends U
+    ? M
+    : never
+  : never;
 
 /** Messages to node `to`, of one type. */
-export const sentTo = <T extends MessageType>(messages: readonly Message[], to: number, type: T): MessageOf<T>[] =>
-  messages.filter((message): message is MessageOf<T> & Message => message.to === id(to) && message.type === type);
+export const sentTo = <T extends MessageType>(
+  messages: readonly Message[],
+  to: number,
+  type: T,
+): MessageOf<T>[] =>
+  messages.filter(
+    (message): message is MessageOf<T> & Message => message.to === id(to) && message.type === type,
+  );

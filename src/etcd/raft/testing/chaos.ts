@@ -39,7 +39,15 @@ const QUEUE_MAX = 400;
  * @throws AssertionError when an invariant breaks, and when the healed cluster does not come back
  */
 export function runChaos(seed: number, options: ChaosOptions): ChaosResult {
-  const { nodes, steps, reconfigure = false, restart = true, sendsBeforeSaving = false, reloadEvery, ...rest } = options;
+  const {
+    nodes,
+    steps,
+    reconfigure = false,
+    restart = true,
+    sendsBeforeSaving = false,
+    reloadEvery,
+    ...rest
+  } = options;
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const network = new Network(ids, { ...rest, seed });
   network.sendsBeforeSaving = sendsBeforeSaving;
@@ -56,7 +64,8 @@ export function runChaos(seed: number, options: ChaosOptions): ChaosResult {
   }
   network.heal();
   converge(run, checker);
-  for (const peer of network.peers.values()) run.leaders += peer.events.filter(({ type }) => type === 'became-leader').length;
+  for (const peer of network.peers.values())
+    run.leaders += peer.events.filter(({ type }) => type === 'became-leader').length;
   return { network, proposed: run.proposed, leaders: run.leaders };
 }
 
@@ -92,7 +101,10 @@ function act(run: Run, peer: Peer): void {
   else if (dice < 88) peer.node.reportUnreachable(present(prng, [...network.peers.values()]).id);
   else if (dice < 90) compact(peer);
   else if (dice < 91)
-    peer.node.reportSnapshot(present(prng, [...network.peers.values()]).id, prng.nextBelow(2) === 0 ? 'finish' : 'failure');
+    peer.node.reportSnapshot(
+      present(prng, [...network.peers.values()]).id,
+      prng.nextBelow(2) === 0 ? 'finish' : 'failure',
+    );
   else if (dice < 93) peer.node.readIndex(utf8(`read-${run.reads++}`));
   else if (dice < 94) peer.node.campaign();
   else if (dice < 96 && run.reconfigure) changeMembers(run, peer);
@@ -100,7 +112,8 @@ function act(run: Run, peer: Peer): void {
 }
 
 /** What a node tells itself, or its storage threads it, is neither lost nor doubled nor overtaken. */
-const isOwn = (message: Message): boolean => message.from === message.to || isStorageThread(message.from);
+const isOwn = (message: Message): boolean =>
+  message.from === message.to || isStorageThread(message.from);
 
 function loseOne({ network, prng }: Run): void {
   const at = prng.nextBelow(Math.max(1, network.queue.length));
@@ -145,18 +158,35 @@ function compact(peer: Peer): void {
   if (applied > storage.firstIndex() + 2) storage.compact(logIndex(applied - 2));
 }
 
-const CHANGES: readonly ConfChangeType[] = ['add-node', 'add-learner-node', 'remove-node', 'update-node'];
+const CHANGES: readonly ConfChangeType[] = [
+  'add-node',
+  'add-learner-node',
+  'remove-node',
+  'update-node',
+];
 
 function changeMembers({ network, prng }: Run, peer: Peer): void {
   const peers = [...network.peers.values()];
-  const change = (): ConfChangeSingle => ({ type: present(prng, CHANGES), nodeId: present(prng, peers).id });
+  const change = (): ConfChangeSingle => ({
+    type: present(prng, CHANGES),
+    nodeId: present(prng, peers).id,
+  });
   const changes = Array.from({ length: 1 + prng.nextBelow(2) }, change);
   // Node 1 always stays a voter, so that a majority can be found again.
-  const safe = changes.filter(({ type, nodeId }) => nodeId !== id(1) || type === 'add-node' || type === 'update-node');
+  const safe = changes.filter(
+    ({ type, nodeId }) => nodeId !== id(1) || type === 'add-node' || type === 'update-node',
+  );
   const wantsToLeave = prng.nextBelow(4) === 0;
   const transition = prng.nextBelow(2) === 0 ? 'auto' : 'joint-implicit';
-  if (wantsToLeave) peer.node.proposeConfChange({ version: 2, transition: 'auto', changes: [], context: EMPTY_BYTES });
-  else if (safe.length > 0) peer.node.proposeConfChange({ version: 2, transition, changes: safe, context: EMPTY_BYTES });
+  if (wantsToLeave)
+    peer.node.proposeConfChange({
+      version: 2,
+      transition: 'auto',
+      changes: [],
+      context: EMPTY_BYTES,
+    });
+  else if (safe.length > 0)
+    peer.node.proposeConfChange({ version: 2, transition, changes: safe, context: EMPTY_BYTES });
 }
 
 /** Ticks of the healed cluster before it must have committed again. */
@@ -168,7 +198,8 @@ function converge({ network }: Run, checker: InvariantChecker): void {
   let isProposed = false;
   for (let i = 0; i < CONVERGE_TICKS_MAX; i++) {
     // By contract a member that was removed stops.
-    for (const peer of network.peers.values()) peer.isDown ||= !isTracked(peer.node.configuration, peer.id);
+    for (const peer of network.peers.values())
+      peer.isDown ||= !isTracked(peer.node.configuration, peer.id);
     network.settle();
     checker.check();
     for (const peer of network.peers.values()) if (!peer.isDown) peer.node.tick();
@@ -187,9 +218,16 @@ function converge({ network }: Run, checker: InvariantChecker): void {
       continue;
     }
     const members = [...network.peers.values()].filter(
-      ({ node, id: own }) => leader.node.configuration.voters.includes(own) && node.configuration.voters.includes(own),
+      ({ node, id: own }) =>
+        leader.node.configuration.voters.includes(own) && node.configuration.voters.includes(own),
     );
-    if (members.every(({ node }) => node.basicStatus().applied === leader.node.basicStatus().applied)) return;
+    if (
+      members.every(({ node }) => node.basicStatus().applied === leader.node.basicStatus().applied)
+    )
+      return;
   }
-  assert(false, `no new entry was committed within ${CONVERGE_TICKS_MAX} ticks after everything healed (proposed: ${isProposed})`);
+  assert(
+    false,
+    `no new entry was committed within ${CONVERGE_TICKS_MAX} ticks after everything healed (proposed: ${isProposed})`,
+  );
 }

@@ -43,7 +43,10 @@ export class InvariantChecker {
     const { role, term } = peer.node.state().core;
     if (role.type !== 'leader') return;
     const other = this.#leaderByTerm.get(term);
-    assert(other === undefined || other === peer.id, () => `two leaders in term ${term}: ${other} and ${peer.id}`);
+    assert(
+      other === undefined || other === peer.id,
+      () => `two leaders in term ${term}: ${other} and ${peer.id}`,
+    );
     this.#leaderByTerm.set(term, peer.id);
   }
 
@@ -54,7 +57,8 @@ export class InvariantChecker {
       const first = this.#applied.get(entry.index) ?? entry;
       assert(
         first.term === entry.term,
-        () => `at index ${entry.index} term ${first.term} was applied, node ${peer.id} applies term ${entry.term}`,
+        () =>
+          `at index ${entry.index} term ${first.term} was applied, node ${peer.id} applies term ${entry.term}`,
       );
       this.#applied.set(entry.index, first);
     }
@@ -92,14 +96,22 @@ function checkLog({ node, id }: One): void {
     return `node ${id}: unstable [${unstable.offset}, ${end}) in progress until ${unstable.offsetInProgress}`;
   });
   for (const [i, entry] of unstable.entries.entries()) {
-    assert(entry.index === unstable.offset + i, () => `node ${id}: unstable entry ${entry.index} stands at ${unstable.offset + i}`);
+    assert(
+      entry.index === unstable.offset + i,
+      () => `node ${id}: unstable entry ${entry.index} stands at ${unstable.offset + i}`,
+    );
   }
 }
 
 /** Who is taken for the leader fits the role (paper §5.1). */
 function checkLead({ node, id }: One): void {
   const { role, lead } = node.state().core;
-  const isRight = role.type === 'leader' ? lead === id : role.type === 'follower' ? lead !== id : lead === NO_NODE;
+  const isRight =
+    role.type === 'leader'
+      ? lead === id
+      : role.type === 'follower'
+        ? lead !== id
+        : lead === NO_NODE;
   assert(isRight, () => `${role.type} ${id} takes ${lead} for the leader`);
 }
 
@@ -112,13 +124,24 @@ function checkProgress({ node, id }: One): void {
     role.pendingConfIndex <= log.lastIndex(),
     () => `node ${id}: pending change ${role.pendingConfIndex}, log ends at ${log.lastIndex()}`,
   );
-  assert(role.transferee === NO_NODE || config.voters.includes(role.transferee) || config.outgoing.includes(role.transferee), () => {
-    return `node ${id} hands over to ${role.transferee}, which is no voter`;
-  });
-  assert(tracked.length === role.progress.size, () => `node ${id} tracks ${role.progress.size} peers of ${tracked.length}`);
+  assert(
+    role.transferee === NO_NODE ||
+      config.voters.includes(role.transferee) ||
+      config.outgoing.includes(role.transferee),
+    () => {
+      return `node ${id} hands over to ${role.transferee}, which is no voter`;
+    },
+  );
+  assert(
+    tracked.length === role.progress.size,
+    () => `node ${id} tracks ${role.progress.size} peers of ${tracked.length}`,
+  );
   for (const [peer, { match, next, flow }] of role.progress) {
     assert(match < next, () => `node ${id}: of ${peer} match ${match} is not below next ${next}`);
-    assert(match <= log.lastIndex(), () => `node ${id}: of ${peer} match ${match} is above the last index ${log.lastIndex()}`);
+    assert(
+      match <= log.lastIndex(),
+      () => `node ${id}: of ${peer} match ${match} is above the last index ${log.lastIndex()}`,
+    );
     assert(
       flow.type !== 'replicate' || next <= log.lastIndex() + 1,
       () => `node ${id}: of ${peer} next ${next} is above the end ${log.lastIndex() + 1}`,
@@ -141,7 +164,10 @@ function checkPair(a: Peer, b: Peer): void {
   let agrees = false;
   for (let index = Math.min(x.lastIndex(), y.lastIndex()); index >= first; index--) {
     const isSame = x.termOrZero(logIndex(index)) === y.termOrZero(logIndex(index));
-    assert(isSame || !agrees, () => `logs of ${a.id} and ${b.id} agree after index ${index} and not at it`);
+    assert(
+      isSame || !agrees,
+      () => `logs of ${a.id} and ${b.id} agree after index ${index} and not at it`,
+    );
     agrees ||= isSame;
   }
 }

@@ -45,7 +45,10 @@ export function stepsOf(seed: number): readonly JointStep[] {
 }
 
 /** @returns what is wrong in the end; undefined: nothing */
-export function playJoint(steps: readonly JointStep[], ignoreOutgoing: boolean): string | undefined {
+export function playJoint(
+  steps: readonly JointStep[],
+  ignoreOutgoing: boolean,
+): string | undefined {
   const net = new Network(NODES.slice(0, 3), { broken: { ignoreOutgoing } });
   net.elect(1);
   for (const n of NODES.slice(3)) net.add(n, NODES.slice(0, 3));
@@ -68,7 +71,12 @@ function take(net: Network, step: JointStep): void {
     case 'change': {
       const changes = parseChanges(step.changes);
       if (changes !== undefined)
-        leaderAt(net, step.node)?.proposeConfChange({ version: 2, transition: 'joint-explicit', changes, context: EMPTY_BYTES });
+        leaderAt(net, step.node)?.proposeConfChange({
+          version: 2,
+          transition: 'joint-explicit',
+          changes,
+          context: EMPTY_BYTES,
+        });
       return;
     }
     case 'cut': {
@@ -89,7 +97,9 @@ function take(net: Network, step: JointStep): void {
 
 /** Whoever leads; if more than one does, the number chooses. */
 function leaderAt(net: Network, number: number): RawNode | undefined {
-  const leaders = [...net.peers.values()].filter(({ node }) => node.basicStatus().role === 'leader');
+  const leaders = [...net.peers.values()].filter(
+    ({ node }) => node.basicStatus().role === 'leader',
+  );
   return leaders[number % leaders.length]?.node;
 }
 

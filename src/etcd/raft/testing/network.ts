@@ -44,7 +44,10 @@ export class Network {
    * What single nodes are started with from their next start on, over what all are: a cluster on its way to other
    * settings.
    */
-  readonly ownOptions = new Map<number, Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>>>();
+  readonly ownOptions = new Map<
+    number,
+    Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>>
+  >();
   /** Breaks the contract on purpose: followers answer before their write. */
   sendsBeforeSaving = false;
   /** Called after every Ready and every delivery; by default looks whether all that must hold does. */
@@ -97,7 +100,13 @@ export class Network {
   }
 
   #config(n: number, events: RaftEvent[]): Omit<RaftConfig, 'storage' | 'prng'> {
-    const { voters: _voters, learners: _learners, index: _index, seed: _seed, ...config } = this.#options;
+    const {
+      voters: _voters,
+      learners: _learners,
+      index: _index,
+      seed: _seed,
+      ...config
+    } = this.#options;
     return {
       electionTicks: 10,
       heartbeatTicks: 1,
@@ -116,7 +125,10 @@ export class Network {
   /** Replaces a node by one that is restored from its checkpoint. */
   reload(n: number): void {
     const peer = this.peer(n);
-    const { node, storage } = restoreState(saveState(peer.node, peer.storage), this.#config(n, peer.events));
+    const { node, storage } = restoreState(
+      saveState(peer.node, peer.storage),
+      this.#config(n, peer.events),
+    );
     peer.node = node;
     peer.storage = storage;
   }
@@ -136,11 +148,16 @@ export class Network {
     const peer = this.peer(n);
     peer.appendWork.length = 0;
     peer.applyWork.length = 0;
-    this.queue = this.queue.filter(({ from, to }) => to !== peer.id || (from !== peer.id && !isStorageThread(from)));
+    this.queue = this.queue.filter(
+      ({ from, to }) => to !== peer.id || (from !== peer.id && !isStorageThread(from)),
+    );
     const applied = peer.appliedEntries.at(-1)?.index ?? this.#options.index ?? 1;
     // The configuration of what is applied, as a snapshot would carry it.
     const state = peer.storage.state();
-    const storage = MemoryStorage.from({ ...state, snapshot: { ...state.snapshot, confState: peer.confState } });
+    const storage = MemoryStorage.from({
+      ...state,
+      snapshot: { ...state.snapshot, confState: peer.confState },
+    });
     peer.node = this.#start(n, storage, applied, peer.events);
     peer.storage = storage;
     return peer.node;
@@ -267,21 +284,37 @@ export class Network {
 export function checkPromise({ id: own, storage }: Peer, message: Message): void {
   const { hardState } = storage.state();
   if (message.type === 'MsgAppResp' && !message.reject) {
-    assert(message.index <= storage.lastIndex(), () => `node ${own} acknowledges ${message.index}, durable is ${storage.lastIndex()}`);
+    assert(
+      message.index <= storage.lastIndex(),
+      () => `node ${own} acknowledges ${message.index}, durable is ${storage.lastIndex()}`,
+    );
   }
   if (message.type === 'MsgVoteResp' && !message.reject) {
-    const isSaved = hardState.term > message.term || (hardState.term === message.term && hardState.vote === message.to);
-    assert(isSaved, () => `node ${own} votes for ${message.to} in term ${message.term}, durable is ${hardState.vote} in ${hardState.term}`);
+    const isSaved =
+      hardState.term > message.term ||
+      (hardState.term === message.term && hardState.vote === message.to);
+    assert(
+      isSaved,
+      () =>
+        `node ${own} votes for ${message.to} in term ${message.term}, durable is ${hardState.vote} in ${hardState.term}`,
+    );
   }
 }
 
-function save(peer: Peer, hardState: MsgStorageAppend['hardState'], snapshot: Snapshot | undefined, entries: readonly Entry[]): void {
+function save(
+  peer: Peer,
+  hardState: MsgStorageAppend['hardState'],
+  snapshot: Snapshot | undefined,
+  entries: readonly Entry[],
+): void {
   if (hardState !== undefined) peer.storage.setHardState(hardState);
   if (snapshot !== undefined) {
     peer.storage.applySnapshot(snapshot);
     peer.confState = snapshot.confState;
     // A snapshot stands for all entries up to it; tests that look at data do not send snapshots.
-    peer.appliedEntries = [{ type: 'EntryNormal', term: snapshot.term, index: snapshot.index, data: EMPTY_BYTES }];
+    peer.appliedEntries = [
+      { type: 'EntryNormal', term: snapshot.term, index: snapshot.index, data: EMPTY_BYTES },
+    ];
   }
   peer.storage.append(entries);
 }
@@ -289,7 +322,8 @@ function save(peer: Peer, hardState: MsgStorageAppend['hardState'], snapshot: Sn
 function apply(peer: Peer, entries: readonly Entry[]): void {
   for (const entry of entries) {
     peer.appliedEntries.push(entry);
-    if (entry.type !== 'EntryNormal') peer.confState = peer.node.applyConfChange(decodeConfChange(entry.type, entry.data));
+    if (entry.type !== 'EntryNormal')
+      peer.confState = peer.node.applyConfChange(decodeConfChange(entry.type, entry.data));
     else if (entry.data.length > 0) peer.applied.push(fromUtf8(entry.data));
   }
 }

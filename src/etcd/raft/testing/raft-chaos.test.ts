@@ -12,11 +12,23 @@ const VARIANTS: readonly (readonly [name: string, options: ChaosOptions])[] = [
   ['check-quorum alone', { ...BASE, checkQuorum: true }],
   ['pre-vote alone', { ...BASE, preVote: true }],
   ['asynchronous storage', { ...BASE, asyncStorageWrites: true }],
-  ['asynchronous storage with all', { ...BASE, nodes: 5, asyncStorageWrites: true, preVote: true, checkQuorum: true }],
-  ['small pages and windows', { ...BASE, maxSizePerMessage: 10, maxInflightMessages: 2, maxCommittedSizePerReady: 20 }],
+  [
+    'asynchronous storage with all',
+    { ...BASE, nodes: 5, asyncStorageWrites: true, preVote: true, checkQuorum: true },
+  ],
+  [
+    'small pages and windows',
+    { ...BASE, maxSizePerMessage: 10, maxInflightMessages: 2, maxCommittedSizePerReady: 20 },
+  ],
   [
     'small pages and windows, asynchronous',
-    { ...BASE, asyncStorageWrites: true, maxSizePerMessage: 0, maxInflightMessages: 1, maxCommittedSizePerReady: 1 },
+    {
+      ...BASE,
+      asyncStorageWrites: true,
+      maxSizePerMessage: 0,
+      maxInflightMessages: 1,
+      maxCommittedSizePerReady: 1,
+    },
   ],
   ['membership changes', { ...BASE, nodes: 5, reconfigure: true }],
   [

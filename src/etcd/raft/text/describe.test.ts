@@ -3,7 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { encodeConfChange, parseChanges, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  encodeConfChange,
+  parseChanges,
+  type ConfChange,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import {
   describeConfChange,
   describeConfiguration,
@@ -25,10 +29,24 @@ import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import type { Ready } from '#etcd/raft/ready.ts';
 import { EMPTY_SNAPSHOT } from '#etcd/raft/state.ts';
-import { entry, msgApp, msgAppResp, msgHeartbeat, msgReject, msgSnap, msgVote, msgVoteResp, snapshotAt } from '#etcd/raft/testing/build.ts';
+import {
+  entry,
+  msgApp,
+  msgAppResp,
+  msgHeartbeat,
+  msgReject,
+  msgSnap,
+  msgVote,
+  msgVoteResp,
+  snapshotAt,
+} from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-const change = (text: string, transition: 'auto' | 'joint-implicit' | 'joint-explicit' = 'auto', context = EMPTY_BYTES): ConfChange => ({
+const change = (
+  text: string,
+  transition: 'auto' | 'joint-implicit' | 'joint-explicit' = 'auto',
+  context = EMPTY_BYTES,
+): ConfChange => ({
   version: 2,
   transition,
   changes: parseChanges(text) ?? [],
@@ -40,7 +58,8 @@ const changeEntry = (type: 'EntryConfChange' | 'EntryConfChangeV2', of: ConfChan
   type,
   data: encodeConfChange(of),
 });
-const SNAPSHOT_TEXT = 'Index:9 Term:2 ConfState:Voters:[1 2] VotersOutgoing:[] Learners:[4] LearnersNext:[] AutoLeave:false';
+const SNAPSHOT_TEXT =
+  'Index:9 Term:2 ConfState:Voters:[1 2] VotersOutgoing:[] Learners:[4] LearnersNext:[] AutoLeave:false';
 
 describe('entries', () => {
   it.each<readonly [Entry, string]>([
@@ -50,7 +69,12 @@ describe('entries', () => {
     [changeEntry('EntryConfChangeV2', change('')), '2/5 EntryConfChangeV2'],
     [{ ...entry(2, 5), type: 'EntryConfChangeV2' }, '2/5 EntryConfChangeV2'],
     [
-      changeEntry('EntryConfChange', { version: 1, id: 0n, change: { type: 'remove-node', nodeId: id(27) }, context: EMPTY_BYTES }),
+      changeEntry('EntryConfChange', {
+        version: 1,
+        id: 0n,
+        change: { type: 'remove-node', nodeId: id(27) },
+        context: EMPTY_BYTES,
+      }),
       '2/5 EntryConfChange r27',
     ],
   ])('%#: term, index, type and what is in it', (of, text) => {
@@ -58,35 +82,59 @@ describe('entries', () => {
   });
 
   it('of a list stand one a line', () => {
-    expect(describeEntries([entry(1, 1, 'x'), entry(1, 2)])).toBe('1/1 EntryNormal "x"\n1/2 EntryNormal ""\n');
+    expect(describeEntries([entry(1, 1, 'x'), entry(1, 2)])).toBe(
+      '1/1 EntryNormal "x"\n1/2 EntryNormal ""\n',
+    );
     expect(describeEntries([])).toBe('');
   });
 });
 
 describe('states', () => {
   it('of a node', () => {
-    expect((['follower', 'pre-candidate', 'candidate', 'leader'] as const).map(describeRole)).toEqual([
-      'StateFollower',
-      'StatePreCandidate',
-      'StateCandidate',
-      'StateLeader',
-    ]);
+    expect(
+      (['follower', 'pre-candidate', 'candidate', 'leader'] as const).map(describeRole),
+    ).toEqual(['StateFollower', 'StatePreCandidate', 'StateCandidate', 'StateLeader']);
     expect(describeSoftState({ lead: id(27), role: 'leader' })).toBe('Lead:27 State:StateLeader');
-    expect(describeHardState({ term: term(2), vote: id(27), commit: logIndex(0) })).toBe('Term:2 Vote:27 Commit:0');
-    expect(describeHardState({ term: term(2), vote: id(0), commit: logIndex(7) })).toBe('Term:2 Commit:7');
+    expect(describeHardState({ term: term(2), vote: id(27), commit: logIndex(0) })).toBe(
+      'Term:2 Vote:27 Commit:0',
+    );
+    expect(describeHardState({ term: term(2), vote: id(0), commit: logIndex(7) })).toBe(
+      'Term:2 Commit:7',
+    );
     expect(describeSnapshot(snapshotAt(9, 2, [1, 2], [4]))).toBe(SNAPSHOT_TEXT);
-    const joint = { voters: [id(1)], votersOutgoing: [id(1), id(2)], learners: [], learnersNext: [id(2)], autoLeave: true };
-    expect(describeConfState(joint)).toBe('Voters:[1] VotersOutgoing:[1 2] Learners:[] LearnersNext:[2] AutoLeave:true');
+    const joint = {
+      voters: [id(1)],
+      votersOutgoing: [id(1), id(2)],
+      learners: [],
+      learnersNext: [id(2)],
+      autoLeave: true,
+    };
+    expect(describeConfState(joint)).toBe(
+      'Voters:[1] VotersOutgoing:[1 2] Learners:[] LearnersNext:[2] AutoLeave:true',
+    );
   });
 
   it('of a configuration, with only what is there', () => {
-    const config = { voters: [id(1), id(10)], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
+    const config = {
+      voters: [id(1), id(10)],
+      outgoing: [],
+      learners: [],
+      learnersNext: [],
+      autoLeave: false,
+    };
     expect(describeConfiguration(config)).toBe('voters=(1 a)');
     expect(describeConfiguration({ ...config, voters: [] })).toBe('voters=()');
-    expect(describeConfiguration({ ...config, learners: [id(11), id(12)] })).toBe('voters=(1 a) learners=(b c)');
-    expect(describeConfiguration({ ...config, outgoing: [id(2), id(3)], learnersNext: [id(2)], autoLeave: true })).toBe(
-      'voters=(1 a)&&(2 3) learners_next=(2) autoleave',
+    expect(describeConfiguration({ ...config, learners: [id(11), id(12)] })).toBe(
+      'voters=(1 a) learners=(b c)',
     );
+    expect(
+      describeConfiguration({
+        ...config,
+        outgoing: [id(2), id(3)],
+        learnersNext: [id(2)],
+        autoLeave: true,
+      }),
+    ).toBe('voters=(1 a)&&(2 3) learners_next=(2) autoleave');
   });
 
   it('of a peer, with only what is out of the ordinary', () => {
@@ -101,19 +149,29 @@ describe('states', () => {
       inflight: 0,
       inflightFull: false,
     };
-    const text = (changed: Partial<ProgressView>): string => describeProgress({ ...plain, ...changed });
+    const text = (changed: Partial<ProgressView>): string =>
+      describeProgress({ ...plain, ...changed });
     expect(text({})).toBe('StateReplicate match=3 next=5');
-    expect(text({ isLearner: true, paused: true, recentActive: false })).toBe('StateReplicate match=3 next=5 learner paused inactive');
+    expect(text({ isLearner: true, paused: true, recentActive: false })).toBe(
+      'StateReplicate match=3 next=5 learner paused inactive',
+    );
     expect(text({ inflight: 2 })).toBe('StateReplicate match=3 next=5 inflight=2');
-    expect(text({ inflight: 2, inflightFull: true })).toBe('StateReplicate match=3 next=5 inflight=2[full]');
-    expect(text({ state: 'snapshot', pendingSnapshot: logIndex(4) })).toBe('StateSnapshot match=3 next=5 pendingSnap=4');
+    expect(text({ inflight: 2, inflightFull: true })).toBe(
+      'StateReplicate match=3 next=5 inflight=2[full]',
+    );
+    expect(text({ state: 'snapshot', pendingSnapshot: logIndex(4) })).toBe(
+      'StateSnapshot match=3 next=5 pendingSnap=4',
+    );
     expect(text({ state: 'probe' })).toBe('StateProbe match=3 next=5');
   });
 });
 
 describe('a configuration change', () => {
   it.each<readonly [ConfChange, string]>([
-    [change('v27'), 'transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:27}'],
+    [
+      change('v27'),
+      'transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:27}',
+    ],
     [
       change('l2 r3', 'joint-implicit'),
       'transition:ConfChangeTransitionJointImplicit changes:{type:ConfChangeAddLearnerNode node_id:2} changes:{type:ConfChangeRemoveNode node_id:3}',
@@ -134,7 +192,12 @@ describe('a configuration change', () => {
 
 describe('a message', () => {
   it('names its ends in hex, and the threads by name', () => {
-    expect([id(0), APPEND_THREAD, APPLY_THREAD, id(27)].map(describeTarget)).toEqual(['None', 'AppendThread', 'ApplyThread', '1b']);
+    expect([id(0), APPEND_THREAD, APPLY_THREAD, id(27)].map(describeTarget)).toEqual([
+      'None',
+      'AppendThread',
+      'ApplyThread',
+      '1b',
+    ]);
   });
 
   const thread = { from: APPEND_THREAD, to: id(10), term: term(3) };
@@ -150,28 +213,55 @@ describe('a message', () => {
       'a->1b MsgApp Term:3 Log:2/4 Commit:4 Entries:[\n  2/5 EntryNormal "x"\n  3/6 EntryNormal ""\n]',
     ],
     [msgAppResp({ from: 10, to: 27, term: 3 }, 6), 'a->1b MsgAppResp Term:3 Log:0/6'],
-    [msgReject({ from: 10, to: 27, term: 3 }, 6, 5, 2), 'a->1b MsgAppResp Term:3 Log:2/6 Rejected (Hint: 5)'],
+    [
+      msgReject({ from: 10, to: 27, term: 3 }, 6, 5, 2),
+      'a->1b MsgAppResp Term:3 Log:2/6 Rejected (Hint: 5)',
+    ],
     [msgVote('MsgVote', { from: 10, to: 27, term: 3 }, 2, 6), 'a->1b MsgVote Term:3 Log:2/6'],
-    [msgVote('MsgPreVote', { from: 10, to: 27, term: 3 }, 2, 6, true), 'a->1b MsgPreVote Term:3 Log:2/6'],
+    [
+      msgVote('MsgPreVote', { from: 10, to: 27, term: 3 }, 2, 6, true),
+      'a->1b MsgPreVote Term:3 Log:2/6',
+    ],
     [msgVoteResp('MsgVoteResp', { from: 10, to: 27, term: 3 }), 'a->1b MsgVoteResp Term:3 Log:0/0'],
-    [msgVoteResp('MsgPreVoteResp', { from: 10, to: 27, term: 3 }, true), 'a->1b MsgPreVoteResp Term:3 Log:0/0 Rejected (Hint: 0)'],
-    [msgSnap({ from: 10, to: 27, term: 3 }, snapshotAt(9, 2, [1, 2], [4])), `a->1b MsgSnap Term:3 Log:0/0\n  Snapshot: ${SNAPSHOT_TEXT}`],
+    [
+      msgVoteResp('MsgPreVoteResp', { from: 10, to: 27, term: 3 }, true),
+      'a->1b MsgPreVoteResp Term:3 Log:0/0 Rejected (Hint: 0)',
+    ],
+    [
+      msgSnap({ from: 10, to: 27, term: 3 }, snapshotAt(9, 2, [1, 2], [4])),
+      `a->1b MsgSnap Term:3 Log:0/0\n  Snapshot: ${SNAPSHOT_TEXT}`,
+    ],
     [msgSnap({ from: 10, to: 27, term: 3 }, EMPTY_SNAPSHOT), 'a->1b MsgSnap Term:3 Log:0/0'],
     [msgHeartbeat({ from: 10, to: 27, term: 3 }, 8), 'a->1b MsgHeartbeat Term:3 Log:0/0 Commit:8'],
-    [{ ...ends, type: 'MsgHeartbeatResp', context: utf8('r') }, 'a->1b MsgHeartbeatResp Term:3 Log:0/0'],
-    [{ ...ends, type: 'MsgSnapStatus', reject: true }, 'a->1b MsgSnapStatus Term:3 Log:0/0 Rejected (Hint: 0)'],
+    [
+      { ...ends, type: 'MsgHeartbeatResp', context: utf8('r') },
+      'a->1b MsgHeartbeatResp Term:3 Log:0/0',
+    ],
+    [
+      { ...ends, type: 'MsgSnapStatus', reject: true },
+      'a->1b MsgSnapStatus Term:3 Log:0/0 Rejected (Hint: 0)',
+    ],
     [
       { ...ends, type: 'MsgProp', entries: [{ type: 'EntryNormal', data: utf8('x') }] },
       'a->1b MsgProp Term:3 Log:0/0 Entries:[0/0 EntryNormal "x"]',
     ],
     // etcd carries the name of a read as the data of an entry.
-    [{ ...ends, type: 'MsgReadIndex', context: utf8('r') }, 'a->1b MsgReadIndex Term:3 Log:0/0 Entries:[0/0 EntryNormal "r"]'],
+    [
+      { ...ends, type: 'MsgReadIndex', context: utf8('r') },
+      'a->1b MsgReadIndex Term:3 Log:0/0 Entries:[0/0 EntryNormal "r"]',
+    ],
     [
       { ...ends, type: 'MsgReadIndexResp', index: logIndex(8), context: utf8('r') },
       'a->1b MsgReadIndexResp Term:3 Log:0/8 Entries:[0/0 EntryNormal "r"]',
     ],
     [
-      { ...thread, type: 'MsgStorageAppendResp', logTerm: term(2), index: logIndex(6), snapshot: snapshotAt(9, 2, [1, 2], [4]) },
+      {
+        ...thread,
+        type: 'MsgStorageAppendResp',
+        logTerm: term(2),
+        index: logIndex(6),
+        snapshot: snapshotAt(9, 2, [1, 2], [4]),
+      },
       `AppendThread->a MsgStorageAppendResp Term:3 Log:2/6\n  Snapshot: ${SNAPSHOT_TEXT}`,
     ],
     [
@@ -189,7 +279,13 @@ describe('a message', () => {
         snapshot: undefined,
         responses: [
           msgAppResp({ from: 10, to: 27, term: 3 }, 6),
-          { ...thread, type: 'MsgStorageAppendResp', logTerm: term(3), index: logIndex(6), snapshot: snapshotAt(9, 2, [1, 2], [4]) },
+          {
+            ...thread,
+            type: 'MsgStorageAppendResp',
+            logTerm: term(3),
+            index: logIndex(6),
+            snapshot: snapshotAt(9, 2, [1, 2], [4]),
+          },
         ],
       },
       [
@@ -224,7 +320,13 @@ describe('a message', () => {
         type: 'MsgStorageApply',
         entries: [entry(2, 5, 'x')],
         responses: [
-          { from: APPLY_THREAD, to: id(10), term: term(0), type: 'MsgStorageApplyResp', entries: [entry(2, 5, 'x'), entry(2, 6, 'y')] },
+          {
+            from: APPLY_THREAD,
+            to: id(10),
+            term: term(0),
+            type: 'MsgStorageApplyResp',
+            entries: [entry(2, 5, 'x'), entry(2, 6, 'y')],
+          },
         ],
       },
       [
@@ -259,7 +361,10 @@ describe('a Ready', () => {
 
   it.each<readonly [Partial<Ready>, string]>([
     [{ softState: { lead: id(1), role: 'follower' } }, 'Lead:1 State:StateFollower\n'],
-    [{ hardState: { term: term(1), vote: id(0), commit: logIndex(2) } }, 'HardState Term:1 Commit:2\n'],
+    [
+      { hardState: { term: term(1), vote: id(0), commit: logIndex(2) } },
+      'HardState Term:1 Commit:2\n',
+    ],
     [
       {
         readStates: [
@@ -283,7 +388,9 @@ describe('a Ready', () => {
     ],
   ])('%# shows what is in it', (part, text) => {
     expect(describeReady({ ...empty, ...part })).toBe(`Ready MustSync=false:\n${text}`);
-    expect(describeReady({ ...empty, ...part, mustSync: true })).toBe(`Ready MustSync=true:\n${text}`);
+    expect(describeReady({ ...empty, ...part, mustSync: true })).toBe(
+      `Ready MustSync=true:\n${text}`,
+    );
   });
 });
 

@@ -41,7 +41,8 @@ export function describeTarget(id: NodeId): string {
   return id === APPLY_THREAD ? 'ApplyThread' : hexId(id);
 }
 
-export const describeSoftState = ({ lead, role }: SoftState): string => `Lead:${lead} State:${describeRole(role)}`;
+export const describeSoftState = ({ lead, role }: SoftState): string =>
+  `Lead:${lead} State:${describeRole(role)}`;
 
 export const describeHardState = ({ term: saved, vote, commit }: HardState): string =>
   `Term:${saved}${vote === 0n ? '' : ` Vote:${vote}`} Commit:${commit}`;
@@ -66,11 +67,15 @@ function describeBody({ type, data }: Proposal): string {
 }
 
 /** Entries, one a line, each ended by a line feed. */
-export const describeEntries = (entries: readonly Entry[]): string => entries.map((entry) => `${describeEntry(entry)}\n`).join('');
+export const describeEntries = (entries: readonly Entry[]): string =>
+  entries.map((entry) => `${describeEntry(entry)}\n`).join('');
 
 /** An entry that has no place in a log yet. */
-const describeProposal = (proposal: Proposal): string => describeEntry({ ...proposal, term: term(0), index: logIndex(0) });
-const contextEntry = (context: Bytes): readonly string[] => [describeProposal({ type: 'EntryNormal', data: context })];
+const describeProposal = (proposal: Proposal): string =>
+  describeEntry({ ...proposal, term: term(0), index: logIndex(0) });
+const contextEntry = (context: Bytes): readonly string[] => [
+  describeProposal({ type: 'EntryNormal', data: context }),
+];
 
 /** What messages have in common in etcd's uniform form. Ours carry only the fields that they use. */
 interface MessageParts {
@@ -97,7 +102,8 @@ function partsOf(message: Message): MessageParts {
       return { index: message.index, entries: contextEntry(message.context) };
     case 'MsgStorageAppend': {
       const { entries, hardState, snapshot, responses } = message;
-      const saved = hardState === undefined ? {} : { commit: hardState.commit, vote: hardState.vote };
+      const saved =
+        hardState === undefined ? {} : { commit: hardState.commit, vote: hardState.vote };
       return { ...saved, entries: entries.map(describeEntry), snapshot, responses };
     }
     case 'MsgStorageApply':
@@ -139,8 +145,10 @@ export function describeMessage(message: Message, indent = ''): string {
   if (commit !== 0) text += ` Commit:${commit}`;
   if (vote !== 0n) text += ` Vote:${vote}`;
   if (entries.length === 1) text += ` Entries:[${entries.join('')}]`;
-  else if (entries.length > 1) text += ` Entries:[${entries.map((entry) => `\n${indent}  ${entry}`).join('')}\n${indent}]`;
-  if (snapshot !== undefined && snapshot.index > 0) text += `\n${indent}  Snapshot: ${describeSnapshot(snapshot)}`;
+  else if (entries.length > 1)
+    text += ` Entries:[${entries.map((entry) => `\n${indent}  ${entry}`).join('')}\n${indent}]`;
+  if (snapshot !== undefined && snapshot.index > 0)
+    text += `\n${indent}  Snapshot: ${describeSnapshot(snapshot)}`;
   if (responses.length > 0) {
     text += ` Responses:[${responses.map((response) => `\n${indent}  ${describeMessage(response, `${indent}  `)}`).join('')}\n${indent}]`;
   }
@@ -158,8 +166,10 @@ export function describeReady(ready: Ready): string {
     text += `ReadStates [${readStates.map(({ index, context }) => `{${index} [${context.join(' ')}]}`).join(' ')}]\n`;
   if (entries.length > 0) text += `Entries:\n${describeEntries(entries)}`;
   if (snapshot !== undefined) text += `Snapshot ${describeSnapshot(snapshot)}\n`;
-  if (committedEntries.length > 0) text += `CommittedEntries:\n${describeEntries(committedEntries)}`;
-  if (messages.length > 0) text += `Messages:\n${messages.map((message) => `${describeMessage(message)}\n`).join('')}`;
+  if (committedEntries.length > 0)
+    text += `CommittedEntries:\n${describeEntries(committedEntries)}`;
+  if (messages.length > 0)
+    text += `Messages:\n${messages.map((message) => `${describeMessage(message)}\n`).join('')}`;
   return text;
 }
 
@@ -174,7 +184,11 @@ export function describeConfiguration(config: Configuration): string {
   return config.autoLeave ? `${text} autoleave` : text;
 }
 
-const FLOW_TEXTS = { probe: 'StateProbe', replicate: 'StateReplicate', snapshot: 'StateSnapshot' } as const;
+const FLOW_TEXTS = {
+  probe: 'StateProbe',
+  replicate: 'StateReplicate',
+  snapshot: 'StateSnapshot',
+} as const;
 
 /** A peer's progress as log lines and `status` show it. */
 export function describeProgress(progress: ProgressView): string {
@@ -183,7 +197,8 @@ export function describeProgress(progress: ProgressView): string {
   if (progress.paused) text += ' paused';
   if (progress.pendingSnapshot > 0) text += ` pendingSnap=${progress.pendingSnapshot}`;
   if (!progress.recentActive) text += ' inactive';
-  if (progress.inflight > 0) text += ` inflight=${progress.inflight}${progress.inflightFull ? '[full]' : ''}`;
+  if (progress.inflight > 0)
+    text += ` inflight=${progress.inflight}${progress.inflightFull ? '[full]' : ''}`;
   return text;
 }
 
@@ -202,6 +217,8 @@ const TRANSITION_TEXTS: Readonly<Record<ConfChangeTransition, string>> = {
 /** A configuration change as log lines show it, always in its second form. */
 export function describeConfChange(change: ConfChange): string {
   const { transition, changes, context } = toV2(change);
-  const operations = changes.map(({ type, nodeId }) => ` changes:{type:${CHANGE_TEXTS[type]} node_id:${nodeId}}`).join('');
+  const operations = changes
+    .map(({ type, nodeId }) => ` changes:{type:${CHANGE_TEXTS[type]} node_id:${nodeId}}`)
+    .join('');
   return `transition:${TRANSITION_TEXTS[transition]}${operations}${context.length === 0 ? '' : ` context:${goQuoteBytes(context)}`}`;
 }

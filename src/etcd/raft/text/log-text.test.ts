@@ -13,7 +13,13 @@ import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
 const peer = id(27);
-const joint = { voters: [id(1), id(10)], outgoing: [id(1)], learners: [], learnersNext: [], autoLeave: true };
+const joint = {
+  voters: [id(1), id(10)],
+  outgoing: [id(1)],
+  learners: [],
+  learnersNext: [],
+  autoLeave: true,
+};
 const progress: ProgressView = {
   state: 'probe',
   match: logIndex(3),
@@ -25,15 +31,35 @@ const progress: ProgressView = {
   inflight: 0,
   inflightFull: false,
 };
-const ballot = { logTerm: 2, index: 11, vote: id(12), message: 'MsgVote', peer, peerLogTerm: 3, peerIndex: 13, term: 4 } as const;
+const ballot = {
+  logTerm: 2,
+  index: 11,
+  vote: id(12),
+  message: 'MsgVote',
+  peer,
+  peerLogTerm: 3,
+  peerIndex: 13,
+  term: 4,
+} as const;
 const snapshot = { commit: 5, index: 20, snapshotTerm: 6 } as const;
 const log = { lastIndex: 15, lastTerm: 7 } as const;
-const change: ConfChangeV2 = { version: 2, transition: 'auto', changes: [{ type: 'add-node', nodeId: peer }], context: EMPTY_BYTES };
+const change: ConfChangeV2 = {
+  version: 2,
+  transition: 'auto',
+  changes: [{ type: 'add-node', nodeId: peer }],
+  context: EMPTY_BYTES,
+};
 
 /** Events that etcd logs, each with its line. */
 const LINES: readonly (readonly [RaftEvent, string])[] = [
-  [{ type: 'switched-to-configuration', config: joint }, 'INFO a switched to configuration voters=(1 a)&&(1) autoleave'],
-  [{ type: 'became-follower', term: 4, lead: peer, reason: 'started' }, 'INFO a became follower at term 4'],
+  [
+    { type: 'switched-to-configuration', config: joint },
+    'INFO a switched to configuration voters=(1 a)&&(1) autoleave',
+  ],
+  [
+    { type: 'became-follower', term: 4, lead: peer, reason: 'started' },
+    'INFO a became follower at term 4',
+  ],
   [{ type: 'became-candidate', term: 4 }, 'INFO a became candidate at term 4'],
   [{ type: 'became-pre-candidate', term: 4 }, 'INFO a became pre-candidate at term 4'],
   [{ type: 'became-leader', term: 4 }, 'INFO a became leader at term 4'],
@@ -41,12 +67,18 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'raft-started', peers: [id(1), peer], term: 4, commit: 5, applied: 3, ...log },
     'INFO newRaft a [peers: [1,1b], term: 4, commit: 5, applied: 3, lastindex: 15, lastterm: 7]',
   ],
-  [{ type: 'election-started', term: 4, reason: 'asked', ticks: 0 }, 'INFO a is starting a new election at term 4'],
+  [
+    { type: 'election-started', term: 4, reason: 'asked', ticks: 0 },
+    'INFO a is starting a new election at term 4',
+  ],
   [
     { type: 'vote-requested', message: 'MsgPreVote', peer, logTerm: 2, index: 11, term: 4 },
     'INFO a [logterm: 2, index: 11] sent MsgPreVote request to 1b at term 4',
   ],
-  [{ type: 'vote-received', message: 'MsgVoteResp', peer, rejected: false, term: 4 }, 'INFO a received MsgVoteResp from 1b at term 4'],
+  [
+    { type: 'vote-received', message: 'MsgVoteResp', peer, rejected: false, term: 4 },
+    'INFO a received MsgVoteResp from 1b at term 4',
+  ],
   [
     { type: 'vote-received', message: 'MsgPreVoteResp', peer, rejected: true, term: 4 },
     'INFO a received MsgPreVoteResp rejection from 1b at term 4',
@@ -67,7 +99,10 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'lower-term-append-ignored', term: 4, messageTerm: 3 },
     'INFO a [term: 4] ignored entry appends from a MsgStorageAppendResp message with lower term [term: 3]',
   ],
-  [{ type: 'vote-cast', ...ballot }, 'INFO a [logterm: 2, index: 11, vote: c] cast MsgVote for 1b [logterm: 3, index: 13] at term 4'],
+  [
+    { type: 'vote-cast', ...ballot },
+    'INFO a [logterm: 2, index: 11, vote: c] cast MsgVote for 1b [logterm: 3, index: 13] at term 4',
+  ],
   [
     { type: 'vote-rejected', ...ballot, reason: 'voted-for-other' },
     'INFO a [logterm: 2, index: 11, vote: c] rejected MsgVote from 1b [logterm: 3, index: 13] at term 4',
@@ -76,17 +111,41 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'vote-ignored-in-lease', ...ballot, lead: id(1), remainingTicks: 8 },
     'INFO a [logterm: 2, index: 11, vote: c] ignored MsgVote from 1b [logterm: 3, index: 13] at term 4: lease is not expired (remaining ticks: 8)',
   ],
-  [{ type: 'proposal-dropped-without-leader', term: 4 }, 'INFO a no leader at term 4; dropping proposal'],
   [
-    { type: 'conf-change-ignored', change, config: joint, reason: 'unapplied-change', pendingIndex: 8, applied: 7 },
+    { type: 'proposal-dropped-without-leader', term: 4 },
+    'INFO a no leader at term 4; dropping proposal',
+  ],
+  [
+    {
+      type: 'conf-change-ignored',
+      change,
+      config: joint,
+      reason: 'unapplied-change',
+      pendingIndex: 8,
+      applied: 7,
+    },
     'INFO a ignoring conf change transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:27} at config voters=(1 a)&&(1) autoleave: possible unapplied conf change at index 8 (applied to 7)',
   ],
   [
-    { type: 'conf-change-ignored', change, config: joint, reason: 'must-leave-joint', pendingIndex: 8, applied: 8 },
+    {
+      type: 'conf-change-ignored',
+      change,
+      config: joint,
+      reason: 'must-leave-joint',
+      pendingIndex: 8,
+      applied: 8,
+    },
     'INFO a ignoring conf change transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:27} at config voters=(1 a)&&(1) autoleave: must transition out of joint config first',
   ],
   [
-    { type: 'conf-change-ignored', change: { ...change, changes: [] }, config: joint, reason: 'not-joint', pendingIndex: 8, applied: 8 },
+    {
+      type: 'conf-change-ignored',
+      change: { ...change, changes: [] },
+      config: joint,
+      reason: 'not-joint',
+      pendingIndex: 8,
+      applied: 8,
+    },
     'INFO a ignoring conf change transition:ConfChangeTransitionAuto at config voters=(1 a)&&(1) autoleave: not in joint state; refusing empty conf change',
   ],
   [
@@ -97,8 +156,14 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'auto-leave-refused', config: joint },
     'DEBUG not initiating automatic transition out of joint configuration voters=(1 a)&&(1) autoleave: raft proposal dropped',
   ],
-  [{ type: 'transfer-started', term: 4, peer }, 'INFO a [term 4] starts to transfer leadership to 1b'],
-  [{ type: 'timeout-now-sent-at-once', peer }, 'INFO a sends MsgTimeoutNow to 1b immediately as 1b already has up-to-date log'],
+  [
+    { type: 'transfer-started', term: 4, peer },
+    'INFO a [term 4] starts to transfer leadership to 1b',
+  ],
+  [
+    { type: 'timeout-now-sent-at-once', peer },
+    'INFO a sends MsgTimeoutNow to 1b immediately as 1b already has up-to-date log',
+  ],
   [
     { type: 'timeout-now-received', term: 4, peer },
     'INFO a [term 4] received MsgTimeoutNow from 1b and starts an election to get leadership.',
@@ -122,8 +187,14 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'snapshot-restored-to-log', ...snapshot, ...log },
     'INFO a [commit: 5, lastindex: 15, lastterm: 7] restored snapshot [index: 20, term: 6]',
   ],
-  [{ type: 'snapshot-restored', ...snapshot }, 'INFO a [commit: 5] restored snapshot [index: 20, term: 6]'],
-  [{ type: 'snapshot-ignored', ...snapshot }, 'INFO a [commit: 5] ignored snapshot [index: 20, term: 6]'],
+  [
+    { type: 'snapshot-restored', ...snapshot },
+    'INFO a [commit: 5] restored snapshot [index: 20, term: 6]',
+  ],
+  [
+    { type: 'snapshot-ignored', ...snapshot },
+    'INFO a [commit: 5] ignored snapshot [index: 20, term: 6]',
+  ],
   [
     { type: 'snapshot-fast-forwarded', ...snapshot, ...log },
     'INFO a [commit: 5, lastindex: 15, lastterm: 7] fast-forwarded commit to snapshot [index: 20, term: 6]',
@@ -134,14 +205,23 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
   ],
   [{ type: 'unstable-replaced', index: 8 }, 'INFO replace the unstable entries from index 8'],
   [{ type: 'unstable-truncated', index: 8 }, 'INFO truncate the unstable entries before index 8'],
-  [{ type: 'stable-entry-missing', index: 8 }, 'INFO entry at index 8 missing from unstable log; ignoring'],
-  [{ type: 'stable-entry-in-snapshot', index: 8 }, 'INFO entry at index 8 matched unstable snapshot; ignoring'],
+  [
+    { type: 'stable-entry-missing', index: 8 },
+    'INFO entry at index 8 missing from unstable log; ignoring',
+  ],
+  [
+    { type: 'stable-entry-in-snapshot', index: 8 },
+    'INFO entry at index 8 matched unstable snapshot; ignoring',
+  ],
   [
     { type: 'stable-entry-mismatched', index: 8, term: 2, unstableTerm: 3 },
     'INFO entry at (index,term)=(8,2) mismatched with entry at (8,3) in unstable log; ignoring',
   ],
   [{ type: 'unpromotable', reason: 'learner' }, 'WARN a is unpromotable and can not campaign'],
-  [{ type: 'quorum-not-active', active: [id(10)] }, 'WARN a stepped down to follower since quorum is not active'],
+  [
+    { type: 'quorum-not-active', active: [id(10)] },
+    'WARN a stepped down to follower since quorum is not active',
+  ],
   [
     { type: 'append-rejected', ownTerm: 2, index: 8, logTerm: 3, peer, hint: 7, hintTerm: 1 },
     'DEBUG a [logterm: 2, index: 8] rejected MsgApp [logterm: 3, index: 8] from 1b',
@@ -150,12 +230,18 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'append-rejection-received', peer, hint: 7, hintTerm: 1, index: 8 },
     'DEBUG a received MsgAppResp(rejected, hint: (index 7, term 1)) from 1b for index 8',
   ],
-  [{ type: 'progress-decreased', peer, progress }, 'DEBUG a decreased progress of 1b to [StateProbe match=3 next=4]'],
+  [
+    { type: 'progress-decreased', peer, progress },
+    'DEBUG a decreased progress of 1b to [StateProbe match=3 next=4]',
+  ],
   [
     { type: 'snapshot-sent', firstIndex: 9, ...snapshot, peer, progress },
     'DEBUG a [firstindex: 9, commit: 5] sent snapshot[index: 20, term: 6] to 1b [StateProbe match=3 next=4]',
   ],
-  [{ type: 'replication-paused', peer, progress }, 'DEBUG a paused sending replication messages to 1b [StateProbe match=3 next=4]'],
+  [
+    { type: 'replication-paused', peer, progress },
+    'DEBUG a paused sending replication messages to 1b [StateProbe match=3 next=4]',
+  ],
   [
     { type: 'replication-resumed', peer, progress },
     'DEBUG a recovered from needing snapshot, resumed sending replication messages to 1b [StateProbe match=3 next=4]',
@@ -170,12 +256,30 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'transfer-already-in-progress', term: 4, peer },
     'INFO a [term 4] transfer leadership to 1b is in progress, ignores request to same node 1b',
   ],
-  [{ type: 'transfer-aborted', term: 4, peer }, 'INFO a [term 4] abort previous transferring leadership to 1b'],
-  [{ type: 'transfer-dropped-without-leader', term: 4 }, 'INFO a no leader at term 4; dropping leader transfer msg'],
-  [{ type: 'read-dropped-without-leader', term: 4 }, 'INFO a no leader at term 4; dropping index reading msg'],
-  [{ type: 'proposal-not-forwarded', leader: peer, term: 4 }, 'INFO a not forwarding to leader 1b at term 4; dropping proposal'],
-  [{ type: 'proposal-dropped-by-transfer', term: 4, peer }, 'DEBUG a [term 4] transfer leadership to 1b is in progress; dropping proposal'],
-  [{ type: 'transfer-to-self' }, 'DEBUG a is already leader. Ignored transferring leadership to self'],
+  [
+    { type: 'transfer-aborted', term: 4, peer },
+    'INFO a [term 4] abort previous transferring leadership to 1b',
+  ],
+  [
+    { type: 'transfer-dropped-without-leader', term: 4 },
+    'INFO a no leader at term 4; dropping leader transfer msg',
+  ],
+  [
+    { type: 'read-dropped-without-leader', term: 4 },
+    'INFO a no leader at term 4; dropping index reading msg',
+  ],
+  [
+    { type: 'proposal-not-forwarded', leader: peer, term: 4 },
+    'INFO a not forwarding to leader 1b at term 4; dropping proposal',
+  ],
+  [
+    { type: 'proposal-dropped-by-transfer', term: 4, peer },
+    'DEBUG a [term 4] transfer leadership to 1b is in progress; dropping proposal',
+  ],
+  [
+    { type: 'transfer-to-self' },
+    'DEBUG a is already leader. Ignored transferring leadership to self',
+  ],
   [{ type: 'transfer-to-learner', peer }, 'DEBUG a is learner. Ignored transferring leadership'],
   [
     { type: 'timeout-now-ignored', term: 4, role: 'pre-candidate', peer },
@@ -183,7 +287,10 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
   ],
   [{ type: 'progress-missing', peer }, 'DEBUG a no progress available for 1b'],
   [{ type: 'campaign-ignored-by-leader' }, 'DEBUG a ignoring MsgHup because already leader'],
-  [{ type: 'snapshot-not-sent-to-inactive', peer }, 'DEBUG ignore sending snapshot to 1b since it is not recently active'],
+  [
+    { type: 'snapshot-not-sent-to-inactive', peer },
+    'DEBUG ignore sending snapshot to 1b since it is not recently active',
+  ],
   [
     { type: 'snapshot-reported', peer, failed: false, progress },
     'DEBUG a snapshot succeeded, resumed sending replication messages to 1b [StateProbe match=3 next=4]',
@@ -200,12 +307,18 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     { type: 'proposal-dropped-by-size', uncommittedBytes: 5, proposedBytes: 6 },
     'WARN a appending new entries to log would exceed uncommitted entry size limit; dropping proposal',
   ],
-  [{ type: 'snapshot-for-non-follower' }, 'WARN a attempted to restore snapshot as leader; should never happen'],
+  [
+    { type: 'snapshot-for-non-follower' },
+    'WARN a attempted to restore snapshot as leader; should never happen',
+  ],
   [
     { type: 'snapshot-without-self', index: 20 },
     'WARN a attempted to restore snapshot but it is not in the ConfState; should never happen',
   ],
-  [{ type: 'snapshot-unavailable', peer }, 'DEBUG a failed to send snapshot to 1b because snapshot is temporarily unavailable'],
+  [
+    { type: 'snapshot-unavailable', peer },
+    'DEBUG a failed to send snapshot to 1b because snapshot is temporarily unavailable',
+  ],
 ];
 
 describe('a line of the log', () => {
@@ -224,9 +337,15 @@ describe('a line of the log', () => {
   });
 
   it('quotes the context of a configuration change', () => {
-    const event = { type: 'conf-change-ignored', config: joint, reason: 'not-joint', pendingIndex: 8, applied: 8 } as const;
-    expect(logLine({ ...event, change: { ...change, changes: [], context: utf8('a"b') } }, id(10))?.text).toContain(
-      'transition:ConfChangeTransitionAuto context:"a\\"b" at config',
-    );
+    const event = {
+      type: 'conf-change-ignored',
+      config: joint,
+      reason: 'not-joint',
+      pendingIndex: 8,
+      applied: 8,
+    } as const;
+    expect(
+      logLine({ ...event, change: { ...change, changes: [], context: utf8('a"b') } }, id(10))?.text,
+    ).toContain('transition:ConfChangeTransitionAuto context:"a\\"b" at config');
   });
 });

@@ -4,8 +4,19 @@
  */
 
 import type { NodeId } from '#base/brand.ts';
-import { describeConfChange, describeConfiguration, describeProgress, describeRole, hexId } from '#etcd/raft/text/describe.ts';
-import { RAFT_EVENTS, type LogLevel, type RaftEvent, type RaftEventFields } from '#etcd/raft/event.ts';
+import {
+  describeConfChange,
+  describeConfiguration,
+  describeProgress,
+  describeRole,
+  hexId,
+} from '#etcd/raft/text/describe.ts';
+import {
+  RAFT_EVENTS,
+  type LogLevel,
+  type RaftEvent,
+  type RaftEventFields,
+} from '#etcd/raft/event.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 
 /** One line of the core's log. */
@@ -22,7 +33,10 @@ export function logLine(event: RaftEvent, id: NodeId): LogLine | undefined {
 }
 
 type Kind<T extends RaftEvent['type']> = Extract<RaftEvent, { readonly type: T }>;
-type TransferEvent = Extract<RaftEvent, { readonly type: `transfer-${string}` | `timeout-now-${string}` }>;
+type TransferEvent = Extract<
+  RaftEvent,
+  { readonly type: `transfer-${string}` | `timeout-now-${string}` }
+>;
 type SnapshotEvent = Extract<RaftEvent, { readonly type: `snapshot-${string}` }>;
 
 const bracketed = (progress: ProgressView): string => `[${describeProgress(progress)}]`;
@@ -82,7 +96,11 @@ function textOf(event: RaftEvent, r: string): string | undefined {
     case 'peer-unreachable':
       return `${r} failed to send message to ${hexId(event.peer)} because it is unreachable ${bracketed(event.progress)}`;
     default:
-      return isTransfer(event) ? transferText(event, r) : isSnapshot(event) ? snapshotText(event, r) : electionText(event, r);
+      return isTransfer(event)
+        ? transferText(event, r)
+        : isSnapshot(event)
+          ? snapshotText(event, r)
+          : electionText(event, r);
   }
 }
 

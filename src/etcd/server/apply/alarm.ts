@@ -1,6 +1,11 @@
 /** Alarm entries on the state machine: asked for, raised, disarmed (server/etcdserver/apply.go). */
 
-import { AlarmRequest_AlarmAction, AlarmType, type AlarmRequest, type AlarmResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  AlarmRequest_AlarmAction,
+  AlarmType,
+  type AlarmRequest,
+  type AlarmResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { alarmName, alarmText } from '#etcd/server/backend/maintenance.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
@@ -29,13 +34,20 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
     case AlarmRequest_AlarmAction.DEACTIVATE: {
       if (alarms.disarm(alarm) === undefined) return NO_ALARMS;
       if (!alarms.has(r.alarm)) {
-        if (isKnown && versionRules(server.config).logsAlarms) server.out.log('alarm-disarmed', fields);
-        else if (!isKnown) server.out.log('alarm-disarm-unimplemented', { alarm: alarmText(alarm) });
+        if (isKnown && versionRules(server.config).logsAlarms)
+          server.out.log('alarm-disarmed', fields);
+        else if (!isKnown)
+          server.out.log('alarm-disarm-unimplemented', { alarm: alarmText(alarm) });
       }
       return { header: undefined, alarms: [message] };
     }
     case AlarmRequest_AlarmAction.GET:
-      return { header: undefined, alarms: alarms.list(r.alarm).map(({ memberId, type }) => ({ memberID: memberId, alarm: type })) };
+      return {
+        header: undefined,
+        alarms: alarms
+          .list(r.alarm)
+          .map(({ memberId, type }) => ({ memberID: memberId, alarm: type })),
+      };
     default:
       return NO_ALARMS;
   }

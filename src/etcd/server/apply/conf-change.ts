@@ -5,7 +5,12 @@
 
 import { logIndex, NO_NODE, simTime, type EventId } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
-import { decodeConfChange, toV2, type ConfChange, type ConfChangeSingle } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  decodeConfChange,
+  toV2,
+  type ConfChange,
+  type ConfChangeSingle,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { fail } from '#etcd/server/responses/answer.ts';
 import { answerChange, refuseChange } from '#etcd/server/cluster/member-changes.ts';
@@ -19,7 +24,12 @@ import { answerPromotion } from '#etcd/server/cluster/promotion.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { keepAdded, keepChanged, keepRemoved, lookUpMembers } from '#etcd/server/state/v2-store.ts';
 
-const WORDS = { 'add-node': 'add', 'add-learner-node': 'add-learner', 'remove-node': 'remove', 'update-node': 'update' } as const;
+const WORDS = {
+  'add-node': 'add',
+  'add-learner-node': 'add-learner',
+  'remove-node': 'remove',
+  'update-node': 'update',
+} as const;
 
 /** Raft's names of the changes. */
 const NAMES = {
@@ -29,19 +39,34 @@ const NAMES = {
   'update-node': 'ConfChangeUpdateNode',
 } as const;
 
-export function applyConfEntry(server: ServerState, entry: Entry, type: 'EntryConfChange' | 'EntryConfChangeV2', cause: EventId): void {
+export function applyConfEntry(
+  server: ServerState,
+  entry: Entry,
+  type: 'EntryConfChange' | 'EntryConfChangeV2',
+  cause: EventId,
+): void {
   hitCrashPoint(server, 'beforeApplyOneConfChange');
   const change = decodeConfChange(type, entry.data);
   const [single] = toV2(change).changes;
   if (single !== undefined) lookUpMembers(server.machine.v2);
-  const refusal = single === undefined ? undefined : refuseChange(server, single, change.context, entry.index);
-  server.machine.confState = server.raft.applyConfChange(refusal === undefined ? change : nothing());
+  const refusal =
+    single === undefined ? undefined : refuseChange(server, single, change.context, entry.index);
+  server.machine.confState = server.raft.applyConfChange(
+    refusal === undefined ? change : nothing(),
+  );
   const request = change.version === 1 ? change.id : 0n;
   const what = single === undefined ? 'leave-joint' : WORDS[single.type];
   const revision = server.machine.kv.currentRevision;
   const event = server.out.emit(
     'applied',
-    { index: logIndex(entry.index), term: entry.term, what: `conf-change ${what}`, key: EMPTY_BYTES, revision, request },
+    {
+      index: logIndex(entry.index),
+      term: entry.term,
+      what: `conf-change ${what}`,
+      key: EMPTY_BYTES,
+      revision,
+      request,
+    },
     cause,
   );
   if (refusal !== undefined && versionRules(server.config).hasNewMethods) {
@@ -52,17 +77,31 @@ export function applyConfEntry(server: ServerState, entry: Entry, type: 'EntryCo
     changeMembership(server, single, change, event, entry.index <= server.loop.recoveredCommit);
   hitCrashPoint(server, 'playAfterApplyOneConfChange');
   const proposal = server.proposals.take(request);
-  if (proposal?.waiter.type === 'peer') answerPromotion(server, proposal.waiter.from, proposal.waiter.call, refusal, event);
+  if (proposal?.waiter.type === 'peer')
+    answerPromotion(server, proposal.waiter.from, proposal.waiter.call, refusal, event);
   if (proposal?.waiter.type !== 'call') return;
   if (single !== undefined) {
-    const kind = { 'raft-conf-change': NAMES[single.type], 'raft-conf-change-node-id': formatId(single.nodeId) };
-    server.out.log('conf-change-applied', { 'local-member-id': formatId(server.self), ...kind }, event);
+    const kind = {
+      'raft-conf-change': NAMES[single.type],
+      'raft-conf-change-node-id': formatId(single.nodeId),
+    };
+    server.out.log(
+      'conf-change-applied',
+      { 'local-member-id': formatId(server.self), ...kind },
+      event,
+    );
   }
-  if (refusal === undefined) answerChange(server, proposal.waiter.call, single?.nodeId ?? NO_NODE, event);
+  if (refusal === undefined)
+    answerChange(server, proposal.waiter.call, single?.nodeId ?? NO_NODE, event);
   else fail(server, proposal.waiter.call, refusal, event);
 }
 
-const nothing = (): ConfChange => ({ version: 1, id: 0n, change: { type: 'update-node', nodeId: NO_NODE }, context: EMPTY_BYTES });
+const nothing = (): ConfChange => ({
+  version: 1,
+  id: 0n,
+  change: { type: 'update-node', nodeId: NO_NODE },
+  context: EMPTY_BYTES,
+});
 
 function changeMembership(
   server: ServerState,
@@ -72,14 +111,21 @@ function changeMembership(
   isReplayed: boolean,
 ): void {
   const { cluster } = server.machine;
-  const ids = { 'cluster-id': formatId(server.clusterId), 'local-member-id': formatId(server.self) };
+  const ids = {
+    'cluster-id': formatId(server.clusterId),
+    'local-member-id': formatId(server.self),
+  };
   if (type === 'remove-node') {
     const { peerUrls = [], isLearner = false } = cluster.get(id) ?? {};
     cluster.remove(id);
     keepRemoved(server, id);
     server.peers.forget(id);
     const peer = { 'removed-remote-peer-id': formatId(id), 'removed-remote-peer-urls': peerUrls };
-    server.out.log('removed-member', { ...ids, ...peer, ...learnerField(server.config, 'removed-remote-peer', isLearner) }, cause);
+    server.out.log(
+      'removed-member',
+      { ...ids, ...peer, ...learnerField(server.config, 'removed-remote-peer', isLearner) },
+      cause,
+    );
     if (id === server.self) {
       server.loop.stopAt = simTime(server.out.now + STOP_DELAY_MICROS);
     }
@@ -93,7 +139,9 @@ function changeMembership(
     if (isLeader(server)) server.metrics.promotions++;
     server.out.log(
       'promoted-member',
-      versionRules(server.config).logsBootstrap ? { ...ids, 'promoted-member-id': formatId(id) } : ids,
+      versionRules(server.config).logsBootstrap
+        ? { ...ids, 'promoted-member-id': formatId(id) }
+        : ids,
       cause,
     );
     return;
@@ -105,13 +153,27 @@ function changeMembership(
     const updated = { ...known, peerUrls: member.peerUrls, isLearner };
     cluster.put(updated);
     keepChanged(server, updated);
-    const peer = { 'updated-remote-peer-id': formatId(id), 'updated-remote-peer-urls': member.peerUrls };
-    server.out.log('updated-member', { ...ids, ...peer, ...learnerField(server.config, 'updated-remote-peer', isLearner) }, cause);
+    const peer = {
+      'updated-remote-peer-id': formatId(id),
+      'updated-remote-peer-urls': member.peerUrls,
+    };
+    server.out.log(
+      'updated-member',
+      { ...ids, ...peer, ...learnerField(server.config, 'updated-remote-peer', isLearner) },
+      cause,
+    );
     return;
   }
   cluster.put({ ...member, id });
   keepAdded(server, { ...member, id });
   const peer = { 'added-peer-id': formatId(id), 'added-peer-peer-urls': member.peerUrls };
-  const line = isReplayed && versionRules(server.config).logsBootstrap ? 'already-added-member' : 'added-member';
-  server.out.log(line, { ...ids, ...peer, ...learnerField(server.config, 'added-peer', member.isLearner) }, cause);
+  const line =
+    isReplayed && versionRules(server.config).logsBootstrap
+      ? 'already-added-member'
+      : 'added-member';
+  server.out.log(
+    line,
+    { ...ids, ...peer, ...learnerField(server.config, 'added-peer', member.isLearner) },
+    cause,
+  );
 }

@@ -46,13 +46,20 @@ export function applyEntries(
   if (inOrder.length > 0) hitCrashPoint(server, 'playBeforeApply');
   for (const entry of inOrder) {
     if (entry.index <= machine.appliedIndex) continue; // known from a snapshot
-    assert(entry.index === machine.appliedIndex + 1, () => `entry ${entry.index} is applied after ${machine.appliedIndex}`);
+    assert(
+      entry.index === machine.appliedIndex + 1,
+      () => `entry ${entry.index} is applied after ${machine.appliedIndex}`,
+    );
     machine.appliedIndex = logIndex(entry.index);
     machine.appliedTerm = term(entry.term);
     const applied = applyEntry(server, entry, cause);
     if (server.halt !== undefined) return first;
     if (applied !== undefined)
-      server.metrics.worked(operationName(applied.request), applied.outcome.ok, first === undefined ? waitedMicros : 0);
+      server.metrics.worked(
+        operationName(applied.request),
+        applied.outcome.ok,
+        first === undefined ? waitedMicros : 0,
+      );
     first ??= applied;
   }
   onAppliedForReads(server);
@@ -62,11 +69,14 @@ export function applyEntries(
 
 /** Broken on purpose: of two requests that are applied together the second goes first. */
 function swapped(entries: readonly Entry[]): readonly Entry[] {
-  const isRequest = (entry: Entry | undefined): boolean => entry?.type === 'EntryNormal' && entry.data.length > 0;
+  const isRequest = (entry: Entry | undefined): boolean =>
+    entry?.type === 'EntryNormal' && entry.data.length > 0;
   const at = entries.findIndex((entry, i) => isRequest(entry) && isRequest(entries[i + 1]));
   const [first, second] = [entries[at], entries[at + 1]];
   if (first === undefined || second === undefined) return entries;
-  return entries.with(at, { ...first, data: second.data }).with(at + 1, { ...second, data: first.data });
+  return entries
+    .with(at, { ...first, data: second.data })
+    .with(at + 1, { ...second, data: first.data });
 }
 
 function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedEntry | undefined {
@@ -83,25 +93,37 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
   const id = request.header?.ID ?? request.ID;
   const before = server.machine.kv.currentRevision;
   const { what, key, outcome } = applyRequest(server, request);
-  if (server.machine.kv.currentRevision !== before) server.machine.changedIndex = logIndex(entry.index);
+  if (server.machine.kv.currentRevision !== before)
+    server.machine.changedIndex = logIndex(entry.index);
   const event = emitApplied(server, entry, what, key, id, cause);
   hitCrashPoint(server, 'playAfterApply');
   if (server.config.broken.length > 0) rotHistory(server);
   const proposal = server.proposals.take(id);
   // Before a leader is known, what is applied is what a member did before it was started again.
   const isNews = coreOf(server).lead !== NO_NODE && !server.machine.alarms.has(AlarmType.NOSPACE);
-  if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace) onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
+  if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace)
+    onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
   else if (proposal !== undefined) conclude(server, proposal, outcome, event);
   return { request, outcome };
 }
 
 /** Tells whoever waits what became of a proposal. */
-function conclude(server: ServerState, proposal: Proposal, outcome: AppliedRequest['outcome'], event: EventId): void {
+function conclude(
+  server: ServerState,
+  proposal: Proposal,
+  outcome: AppliedRequest['outcome'],
+  event: EventId,
+): void {
   if (proposal.waiter.type === 'publish') finishPublish(server, event);
   else if (proposal.waiter.type === 'cluster-version') {
     const version = server.machine.cluster.version ?? '';
-    server.out.log('cluster-version-updated', { 'cluster-version': version.slice(0, version.lastIndexOf('.')) }, event);
-  } else if (proposal.waiter.type === 'compactor') onAutoCompacted(server, outcome.ok ? undefined : outcome.error, event);
+    server.out.log(
+      'cluster-version-updated',
+      { 'cluster-version': version.slice(0, version.lastIndexOf('.')) },
+      event,
+    );
+  } else if (proposal.waiter.type === 'compactor')
+    onAutoCompacted(server, outcome.ok ? undefined : outcome.error, event);
   else if (proposal.waiter.type === 'renewal') finishRenewal(server, proposal.waiter, event);
   else if (proposal.waiter.type === 'call') {
     if (outcome.ok) answerProposal(server, proposal.waiter.call, outcome.response, event);
@@ -119,7 +141,14 @@ function emitApplied(
 ): EventId {
   const event = server.out.emit(
     'applied',
-    { index: entry.index, term: entry.term, what, key: key ?? new Uint8Array(0), revision: server.machine.kv.currentRevision, request },
+    {
+      index: entry.index,
+      term: entry.term,
+      what,
+      key: key ?? new Uint8Array(0),
+      revision: server.machine.kv.currentRevision,
+      request,
+    },
     cause,
   );
   server.out.lastApplied = event;

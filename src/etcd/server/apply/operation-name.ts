@@ -36,4 +36,6 @@ const NAMES = FIELDS.map((field) => `${field.charAt(0).toUpperCase()}${field.sli
 
 /** `Put`, `AuthRoleAdd`; of the v2 store its method, in capitals. */
 export const operationName = (request: InternalRaftRequest): string =>
-  request.v2?.Method ?? NAMES[FIELDS.findIndex((field) => request[field] !== undefined)] ?? 'unknown';
+  request.v2?.Method ??
+  NAMES[FIELDS.findIndex((field) => request[field] !== undefined)] ??
+  'unknown';

@@ -15,7 +15,12 @@ import { answerV2 } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Answers a call with what the state machine gave. */
-export function answerProposal(server: ServerState, call: CallId, response: RequestResponse, cause: EventId): void {
+export function answerProposal(
+  server: ServerState,
+  call: CallId,
+  response: RequestResponse,
+  cause: EventId,
+): void {
   switch (response.type) {
     case 'put':
       return answer(server, call, KVService.Put, response.value, cause);
@@ -34,8 +39,10 @@ export function answerProposal(server: ServerState, call: CallId, response: Requ
       return answer(server, call, LeaseService.LeaseRevoke, response.value, cause);
     case 'alarm':
       // The call asked for something else, for which there is no space.
-      if (server.calls.get(call)?.method !== MaintenanceService.Alarm.path) return fail(server, call, ERRORS.NoSpace, cause);
-      if (!versionRules(server.config).alarmHasHeader) answerBare(server, call, MaintenanceService.Alarm, response.value, cause);
+      if (server.calls.get(call)?.method !== MaintenanceService.Alarm.path)
+        return fail(server, call, ERRORS.NoSpace, cause);
+      if (!versionRules(server.config).alarmHasHeader)
+        answerBare(server, call, MaintenanceService.Alarm, response.value, cause);
       else answer(server, call, MaintenanceService.Alarm, response.value, cause);
       return;
     case 'auth':
@@ -46,9 +53,12 @@ export function answerProposal(server: ServerState, call: CallId, response: Requ
     case 'nothing': {
       // A health probe of 3.4: that it came through the log is the answer.
       const open = server.calls.get(call);
-      if (open?.http?.kind === 'v2' && response.type === 'v2') answerV2(server, open, response.result, cause);
+      if (open?.http?.kind === 'v2' && response.type === 'v2')
+        answerV2(server, open, response.result, cause);
       if (open?.http?.kind !== 'health') return;
-      const at = server.forwarded.findIndex((f) => f.call.client === call.client && f.call.call === call.call);
+      const at = server.forwarded.findIndex(
+        (f) => f.call.client === call.client && f.call.call === call.call,
+      );
       if (at >= 0) server.forwarded.splice(at, 1);
       sendHealth(server, open, undefined, cause);
       server.calls.close(call);
@@ -56,7 +66,12 @@ export function answerProposal(server: ServerState, call: CallId, response: Requ
   }
 }
 
-export function failProposal(server: ServerState, proposal: Proposal, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+export function failProposal(
+  server: ServerState,
+  proposal: Proposal,
+  error: Pick<ApiError, 'code' | 'message'>,
+  cause: EventId,
+): void {
   if (proposal.waiter.type === 'call') fail(server, proposal.waiter.call, error, cause);
   if (proposal.waiter.type === 'renewal') failRenewal(server, proposal.waiter, error, cause);
 }
@@ -65,21 +80,35 @@ export function failProposal(server: ServerState, proposal: Proposal, error: Pic
  * Why a proposal's time is over, in etcd's texts. One that never reached the core, because there was no leader, ends
  * with the bare error of its context, as etcd's does.
  */
-export function timeoutOf(server: ServerState, proposal: Proposal, isQueued: boolean): Pick<ApiError, 'code' | 'message'> {
+export function timeoutOf(
+  server: ServerState,
+  proposal: Proposal,
+  isQueued: boolean,
+): Pick<ApiError, 'code' | 'message'> {
   // The v2 API waits for its own time and not for the proposal's.
-  const isV2 = proposal.waiter.type === 'call' && server.calls.get(proposal.waiter.call)?.http?.kind === 'v2';
+  const isV2 =
+    proposal.waiter.type === 'call' && server.calls.get(proposal.waiter.call)?.http?.kind === 'v2';
   if (isQueued && !isV2) {
-    return { code: versionRules(server.config).noLeaderWriteCode, message: ERRORS.DeadlineExceeded.message };
+    return {
+      code: versionRules(server.config).noLeaderWriteCode,
+      message: ERRORS.DeadlineExceeded.message,
+    };
   }
   const { now } = server.out;
   const { electedAt } = server.loop;
   const lostAt = electedAt - 2 * server.config.electionMicros;
-  if (electedAt > 0 && proposal.startedAt > lostAt && proposal.startedAt < electedAt) return ERRORS.TimeoutDueToLeaderFail;
+  if (electedAt > 0 && proposal.startedAt > lostAt && proposal.startedAt < electedAt)
+    return ERRORS.TimeoutDueToLeaderFail;
   const { lead, config } = coreOf(server);
   if (lead === server.self) {
-    const connected = config.voters.filter((id) => id === server.self || server.peers.isConnectedSince(id, proposal.startedAt, now)).length;
-    return connected > config.voters.length / 2 ? ERRORS.Timeout : ERRORS.TimeoutDueToConnectionLost;
+    const connected = config.voters.filter(
+      (id) => id === server.self || server.peers.isConnectedSince(id, proposal.startedAt, now),
+    ).length;
+    return connected > config.voters.length / 2
+      ? ERRORS.Timeout
+      : ERRORS.TimeoutDueToConnectionLost;
   }
-  if (lead !== 0n && !server.peers.isConnectedSince(lead, proposal.startedAt, now)) return ERRORS.TimeoutDueToConnectionLost;
+  if (lead !== 0n && !server.peers.isConnectedSince(lead, proposal.startedAt, now))
+    return ERRORS.TimeoutDueToConnectionLost;
   return ERRORS.Timeout;
 }

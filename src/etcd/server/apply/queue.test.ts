@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Compare, RangeRequest, RangeRequest_SortOrder, RangeRequest_SortTarget, TxnRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  Compare,
+  RangeRequest,
+  RangeRequest_SortOrder,
+  RangeRequest_SortTarget,
+  TxnRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 import { decodePlain } from '#base/serializable.ts';
@@ -13,7 +19,9 @@ const get = (c: TestCluster, key: string, serializable: boolean) =>
 const lines = (c: TestCluster, message: string) =>
   c.trace
     .flatMap((block) => decodeTrace(block))
-    .flatMap((event) => (event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : []));
+    .flatMap((event) =>
+      event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : [],
+    );
 const slotOf = (c: TestCluster, i = 0) => c.slots[i] ?? expect.fail('no slot');
 
 describe('a commit of the backend', () => {
@@ -27,10 +35,18 @@ describe('a commit of the backend', () => {
     c.run(150 * MS);
     const start = c.now;
     const late = c.open(leader, KVService.Put, KVService.Put.request.create({ key: utf8('b') }));
-    const read = c.open(leader, KVService.Range, KVService.Range.request.create({ key: utf8('b') }));
+    const read = c.open(
+      leader,
+      KVService.Range,
+      KVService.Range.request.create({ key: utf8('b') }),
+    );
     const { commit } = c.status(leader);
     c.run(1000 * MS);
-    expect([c.leader, c.status(leader).commit > commit, c.record(late).end]).toEqual([leader, true, undefined]);
+    expect([c.leader, c.status(leader).commit > commit, c.record(late).end]).toEqual([
+      leader,
+      true,
+      undefined,
+    ]);
     c.swap(leader);
     c.until(() => c.record(late).end !== undefined && c.record(read).end !== undefined);
     expect(c.now - start).toBeGreaterThan(2000 * MS);
@@ -60,51 +76,67 @@ describe('a commit of the backend', () => {
   it.each([
     ['3.4.23', 'read-only range '],
     ['3.5', 'read-only txn '],
-  ] as const)('makes %s complain of reads that waited as long, a transaction as “%s”', (profile, prefix) => {
-    const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
-    for (const [key, value] of [['a', 'val'], ['b', 'xx']] as const) c.call(0, KVService.Put, { key: utf8(key), value: utf8(value) }); // prettier-ignore
-    c.run(500 * MS);
-    slotOf(c).backendMicros = 400 * MS;
-    c.call(0, KVService.Put, { key: utf8('c') });
-    c.run(110 * MS);
-    const range = {
-      key: utf8('a'),
-      rangeEnd: utf8('bc'),
-      limit: 3n,
-      sortOrder: RangeRequest_SortOrder.DESCEND,
-      sortTarget: RangeRequest_SortTarget.MOD,
-    };
-    const success = [{ request: { type: 'requestRange' as const, value: RangeRequest.create({ key: utf8('a'), limit: 1n }) } }];
-    const compare = [Compare.create({ key: utf8('a'), result: 1, targetUnion: { type: 'version', value: 0n } })];
-    const calls = [
-      c.open(0, KVService.Range, RangeRequest.create(range)),
-      c.open(0, KVService.Range, RangeRequest.create({ key: utf8('a'), revision: 99_999n })),
-      c.open(0, KVService.Txn, TxnRequest.create({ compare, success })),
-    ];
-    c.until(() => calls.every((id) => c.record(id).end !== undefined));
-    const took = { took: expect.stringMatching(/^3\d\d(\.\d+)?ms$/), 'expected-duration': '100ms' };
-    expect(lines(c, 'apply request took too long')).toEqual([
-      {
-        ...took,
-        prefix: 'read-only range ',
-        request: 'key:"a" range_end:"bc" limit:3 sort_order:DESCEND sort_target:MOD ',
-        response: 'range_response_count:2 size:37',
-      },
-      {
-        ...took,
-        prefix: 'read-only range ',
-        request: 'key:"a" revision:99999 ',
-        response: '',
-        error: 'mvcc: required revision is a future revision',
-      },
-      {
-        ...took,
-        prefix,
-        request: 'compare:<result:GREATER key:"a" version:0 > success:<request_range:<key:"a" limit:1 > > failure:<>',
-        response: expect.stringMatching(/^responses:<range_response_count:1> size:\d+$/),
-      },
-    ]);
-  });
+  ] as const)(
+    'makes %s complain of reads that waited as long, a transaction as “%s”',
+    (profile, prefix) => {
+      const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
+      for (const [key, value] of [['a', 'val'], ['b', 'xx']] as const) c.call(0, KVService.Put, { key: utf8(key), value: utf8(value) }); // prettier-ignore
+      c.run(500 * MS);
+      slotOf(c).backendMicros = 400 * MS;
+      c.call(0, KVService.Put, { key: utf8('c') });
+      c.run(110 * MS);
+      const range = {
+        key: utf8('a'),
+        rangeEnd: utf8('bc'),
+        limit: 3n,
+        sortOrder: RangeRequest_SortOrder.DESCEND,
+        sortTarget: RangeRequest_SortTarget.MOD,
+      };
+      const success = [
+        {
+          request: {
+            type: 'requestRange' as const,
+            value: RangeRequest.create({ key: utf8('a'), limit: 1n }),
+          },
+        },
+      ];
+      const compare = [
+        Compare.create({ key: utf8('a'), result: 1, targetUnion: { type: 'version', value: 0n } }),
+      ];
+      const calls = [
+        c.open(0, KVService.Range, RangeRequest.create(range)),
+        c.open(0, KVService.Range, RangeRequest.create({ key: utf8('a'), revision: 99_999n })),
+        c.open(0, KVService.Txn, TxnRequest.create({ compare, success })),
+      ];
+      c.until(() => calls.every((id) => c.record(id).end !== undefined));
+      const took = {
+        took: expect.stringMatching(/^3\d\d(\.\d+)?ms$/),
+        'expected-duration': '100ms',
+      };
+      expect(lines(c, 'apply request took too long')).toEqual([
+        {
+          ...took,
+          prefix: 'read-only range ',
+          request: 'key:"a" range_end:"bc" limit:3 sort_order:DESCEND sort_target:MOD ',
+          response: 'range_response_count:2 size:37',
+        },
+        {
+          ...took,
+          prefix: 'read-only range ',
+          request: 'key:"a" revision:99999 ',
+          response: '',
+          error: 'mvcc: required revision is a future revision',
+        },
+        {
+          ...took,
+          prefix,
+          request:
+            'compare:<result:GREATER key:"a" version:0 > success:<request_range:<key:"a" limit:1 > > failure:<>',
+          response: expect.stringMatching(/^responses:<range_response_count:1> size:\d+$/),
+        },
+      ]);
+    },
+  );
 
   it('that lasts makes writes be refused once 5000 committed ones wait to be applied, and lets them in again afterwards', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
@@ -114,7 +146,10 @@ describe('a commit of the backend', () => {
     c.run(110 * MS);
     const waiting = Array.from({ length: 5001 }, (_, i) => put(c, `k${i}`));
     c.run(200 * MS);
-    expect(c.call(0, KVService.Put, { key: utf8('x') })).toMatchObject({ code: 8, message: 'etcdserver: too many requests' });
+    expect(c.call(0, KVService.Put, { key: utf8('x') })).toMatchObject({
+      code: 8,
+      message: 'etcdserver: too many requests',
+    });
     c.until(() => waiting.every((id) => c.record(id).end !== undefined));
     expect(c.record(waiting[5000] ?? expect.fail('no call')).end).toEqual({ code: 0, message: '' });
     slotOf(c).backendMicros = 1 * MS;
@@ -150,7 +185,8 @@ describe('a slow flush of the log', () => {
 describe('defragmentation', () => {
   const grown = (mebibytes: number): TestCluster => {
     const c = new TestCluster({ nodes: 1 }).boot();
-    for (let i = 0; i < mebibytes; i++) c.call(0, KVService.Put, { key: utf8(`k${i}`), value: new Uint8Array(2 ** 20) });
+    for (let i = 0; i < mebibytes; i++)
+      c.call(0, KVService.Put, { key: utf8(`k${i}`), value: new Uint8Array(2 ** 20) });
     c.run(300 * MS);
     return c;
   };

@@ -26,7 +26,12 @@ import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
 import { tellHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 
 /** Applies committed entries, or lets them wait for the backend. @param cause the event that committed them */
-export function scheduleApply(server: ServerState, entries: readonly Entry[], cause: EventId, responses: readonly Message[] = []): void {
+export function scheduleApply(
+  server: ServerState,
+  entries: readonly Entry[],
+  cause: EventId,
+  responses: readonly Message[] = [],
+): void {
   const isFree = server.loop.backend.type === 'idle' && server.loop.applyQueue.length === 0;
   if (!isFree && entries.length === 0 && responses.length === 0) return;
   server.loop.applyQueue.push({ entries, responses, cause, since: server.out.now });
@@ -35,11 +40,16 @@ export function scheduleApply(server: ServerState, entries: readonly Entry[], ca
 
 /** Applies all that waits. */
 export function applyWaiting(server: ServerState): void {
-  for (let job = server.loop.applyQueue.shift(); job !== undefined; job = server.loop.applyQueue.shift()) {
+  for (
+    let job = server.loop.applyQueue.shift();
+    job !== undefined;
+    job = server.loop.applyQueue.shift()
+  ) {
     const first = applyEntries(server, job.entries, job.cause, server.out.now - job.since);
     if (server.halt !== undefined) return;
     // The first entry behind the lock took long.
-    if (first !== undefined && isSlow(server, job.since)) warnOfSlowApply(server, job.since, first, job.cause);
+    if (first !== undefined && isSlow(server, job.since))
+      warnOfSlowApply(server, job.since, first, job.cause);
     for (const response of job.responses) server.raft.step(response);
   }
 }
@@ -75,9 +85,18 @@ export function beginDefragment(server: ServerState, call: OpenCall): void {
   hitCrashPoint(server, 'defragBeforeCopy');
   out.log('starting-defragment', {}, call.event);
   if (settingsOf(server.config).stopGrpcOnDefrag === true)
-    out.log('grpc-stopped', { service: '', status: 'NOT_SERVING', reason: 'defrag is active' }, call.event);
+    out.log(
+      'grpc-stopped',
+      { service: '', status: 'NOT_SERVING', reason: 'defrag is active' },
+      call.event,
+    );
   out.log('defragmenting', { path: backendPath(server.config), ...sizeFields(size) }, call.event);
-  loop.backend = { type: 'defragmenting', call: call.id, since: out.now, doneAt: defragmentedAt(out.now, size.bytesInUse) };
+  loop.backend = {
+    type: 'defragmenting',
+    call: call.id,
+    since: out.now,
+    doneAt: defragmentedAt(out.now, size.bytesInUse),
+  };
   tellHealthWatchers(server, call.event);
 }
 
@@ -102,9 +121,15 @@ export function onDefragmentTimer(server: ServerState): void {
     'current-db-size-in-use': humanBytes(size.bytesInUse),
     took,
   };
-  const event = out.log('defragmented', fields, out.cause, versionRules(server.config).defragmentedText);
+  const event = out.log(
+    'defragmented',
+    fields,
+    out.cause,
+    versionRules(server.config).defragmentedText,
+  );
   out.log('finished-defragment', {}, event);
-  if (versionRules(server.config).hasNewMethods) out.log('grpc-status', { service: '', status: 'SERVING' }, event);
+  if (versionRules(server.config).hasNewMethods)
+    out.log('grpc-status', { service: '', status: 'SERVING' }, event);
   answerBare(server, backend.call, MaintenanceService.Defragment, { header: undefined }, event);
   release(server);
   tellHealthWatchers(server, event);

@@ -4,7 +4,13 @@
  * replicated state.)
  */
 
-import { applied, type Applied, type AppliedRequest, refused, type RequestResponse } from '#etcd/server/responses/applied.ts';
+import {
+  applied,
+  type Applied,
+  type AppliedRequest,
+  refused,
+  type RequestResponse,
+} from '#etcd/server/responses/applied.ts';
 import type { CompactionRequest, RequestOp } from '#etcd/api/gen/rpc.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -31,7 +37,8 @@ const NOTHING: Applied<RequestResponse> = applied({ type: 'nothing' });
 export function applyRequest(server: ServerState, r: InternalRaftRequest): AppliedRequest {
   // The applier of an alarm stands before the one that asks for permissions.
   const refusal = refusedByAlarm(server, r) ?? refuseEntry(server, r);
-  if (refusal !== undefined) return { what: 'denied', key: firstKeyOf(r), outcome: refused(refusal) };
+  if (refusal !== undefined)
+    return { what: 'denied', key: firstKeyOf(r), outcome: refused(refusal) };
   // etcd looks at the quota where it applies as well: what is over it was done all the same, and is answered with the
   // error.
   const isOver = isOverQuota(server, r);
@@ -41,7 +48,11 @@ export function applyRequest(server: ServerState, r: InternalRaftRequest): Appli
 }
 
 /** Counts what an entry did, as etcd's storage does for each transaction. */
-function count({ metrics }: ServerState, { put }: InternalRaftRequest, response: RequestResponse): void {
+function count(
+  { metrics }: ServerState,
+  { put }: InternalRaftRequest,
+  response: RequestResponse,
+): void {
   switch (response.type) {
     case 'put':
       metrics.add('puts');
@@ -57,7 +68,13 @@ function count({ metrics }: ServerState, { put }: InternalRaftRequest, response:
     case 'txn': {
       const { responses } = response.value;
       for (const { response: op } of responses)
-        metrics.add(op?.type === 'responsePut' ? 'puts' : op?.type === 'responseDeleteRange' ? 'deletes' : 'ranges');
+        metrics.add(
+          op?.type === 'responsePut'
+            ? 'puts'
+            : op?.type === 'responseDeleteRange'
+              ? 'deletes'
+              : 'ranges',
+        );
       if (responses.length > 1) metrics.add('txns');
       return;
     }
@@ -84,7 +101,11 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
   }
   if (r.txn !== undefined) {
     const outcome = applyTxn(kv, () => kv.writeTxn(), r.txn, lessor);
-    return { what: 'txn', key: firstKeyOf(r), outcome: outcome.ok ? applied({ type: 'txn', value: outcome.response }) : outcome };
+    return {
+      what: 'txn',
+      key: firstKeyOf(r),
+      outcome: outcome.ok ? applied({ type: 'txn', value: outcome.response }) : outcome,
+    };
   }
   if (r.compaction !== undefined) return applyCompaction(server, r.compaction);
   if (r.leaseGrant !== undefined || r.leaseRevoke !== undefined) return applyLease(server, r);
@@ -94,16 +115,29 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
     return { what: 'lease-checkpoint', key: undefined, outcome: NOTHING };
   }
   if (r.alarm !== undefined)
-    return { what: 'alarm', key: undefined, outcome: applied({ type: 'alarm', value: applyAlarm(server, r.alarm) }) };
+    return {
+      what: 'alarm',
+      key: undefined,
+      outcome: applied({ type: 'alarm', value: applyAlarm(server, r.alarm) }),
+    };
   if (r.v2 !== undefined) {
     const { what, key, result } = applyV2(server, r.v2);
     return { what, key, outcome: result === undefined ? NOTHING : applied({ type: 'v2', result }) };
   }
   const own = applyOwn(server, r);
-  if (own !== undefined) return { what: own, key: undefined, outcome: own === 'downgrade' ? applied({ type: 'downgrade' }) : NOTHING };
+  if (own !== undefined)
+    return {
+      what: own,
+      key: undefined,
+      outcome: own === 'downgrade' ? applied({ type: 'downgrade' }) : NOTHING,
+    };
   const auth = applyAuth(server, r);
   if (auth !== undefined)
-    return { what: auth.what, key: undefined, outcome: auth.ok ? applied({ type: 'auth', send: auth.send }) : refused(auth.error) };
+    return {
+      what: auth.what,
+      key: undefined,
+      outcome: auth.ok ? applied({ type: 'auth', send: auth.send }) : refused(auth.error),
+    };
   return { what: 'nothing', key: undefined, outcome: NOTHING };
 }
 
@@ -119,7 +153,10 @@ function applyOwn(
   }
   if (clusterMemberAttrSet !== undefined) {
     const { memberID, memberAttributes } = clusterMemberAttrSet;
-    applyAttributes(server, nodeId(memberID), { name: memberAttributes?.name ?? '', clientUrls: memberAttributes?.clientUrls ?? [] });
+    applyAttributes(server, nodeId(memberID), {
+      name: memberAttributes?.name ?? '',
+      clientUrls: memberAttributes?.clientUrls ?? [],
+    });
     return 'publish';
   }
   if (downgradeInfoSet === undefined) return undefined;
@@ -127,15 +164,25 @@ function applyOwn(
   return 'downgrade';
 }
 
-function applyCompaction(server: ServerState, { revision, physical }: CompactionRequest): AppliedRequest {
+function applyCompaction(
+  server: ServerState,
+  { revision, physical }: CompactionRequest,
+): AppliedRequest {
   const { kv } = server.machine;
   const asked = Number(revision);
-  const at = isRuleDisabled(server.config, 'compact-too-far') ? Math.min(asked + 1, kv.currentRevision) : asked;
+  const at = isRuleDisabled(server.config, 'compact-too-far')
+    ? Math.min(asked + 1, kv.currentRevision)
+    : asked;
   const compacted = kv.compact(at);
-  if (compacted.type !== 'scheduled') return { what: 'compact', key: undefined, outcome: refused(toApiError(compacted)) };
+  if (compacted.type !== 'scheduled')
+    return { what: 'compact', key: undefined, outcome: refused(toApiError(compacted)) };
   scheduleCompaction(server, at);
   const value = { header: revisionHeader(kv.currentRevision) };
-  return { what: 'compact', key: undefined, outcome: applied({ type: 'compact', value, waitsFor: physical ? at : 0 }) };
+  return {
+    what: 'compact',
+    key: undefined,
+    outcome: applied({ type: 'compact', value, waitsFor: physical ? at : 0 }),
+  };
 }
 
 /**
@@ -149,11 +196,16 @@ function refusedByAlarm(
   const { refusing } = server.machine.alarms;
   if (refusing === 'nothing') return undefined;
   if (refusing === 'changes') {
-    const isChange = [put, txn, leaseGrant, deleteRange, compaction, leaseRevoke].some((body) => body !== undefined);
+    const isChange = [put, txn, leaseGrant, deleteRange, compaction, leaseRevoke].some(
+      (body) => body !== undefined,
+    );
     return isChange ? ERRORS.Corrupt : undefined;
   }
   const isPut = ({ request }: RequestOp): boolean => request?.type === 'requestPut';
-  const grows = put !== undefined || leaseGrant !== undefined || (txn !== undefined && [...txn.success, ...txn.failure].some(isPut));
+  const grows =
+    put !== undefined ||
+    leaseGrant !== undefined ||
+    (txn !== undefined && [...txn.success, ...txn.failure].some(isPut));
   return grows ? ERRORS.NoSpace : undefined;
 }
 
@@ -172,23 +224,37 @@ function applyLease(server: ServerState, r: InternalRaftRequest): AppliedRequest
     const what = 'lease-grant';
     const granted = lessor.grant(leaseId(r.leaseGrant.ID), r.leaseGrant.TTL, server.out.now);
     if (granted.ok) {
-      const value = { header: revisionHeader(kv.currentRevision), ID: r.leaseGrant.ID, TTL: granted.ttl, error: '' };
+      const value = {
+        header: revisionHeader(kv.currentRevision),
+        ID: r.leaseGrant.ID,
+        TTL: granted.ttl,
+        error: '',
+      };
       return { what, key: undefined, outcome: applied({ type: 'lease-grant', value }) };
     }
     const error =
-      granted.error === 'exists' ? ERRORS.LeaseExist : granted.error === 'ttl-too-large' ? ERRORS.LeaseTTLTooLarge : ERRORS.LeaseNotFound;
+      granted.error === 'exists'
+        ? ERRORS.LeaseExist
+        : granted.error === 'ttl-too-large'
+          ? ERRORS.LeaseTTLTooLarge
+          : ERRORS.LeaseNotFound;
     return { what, key: undefined, outcome: refused(error) };
   }
   const keys = lessor.revoke(leaseId(r.leaseRevoke?.ID ?? 0n));
-  if (keys === undefined) return { what: 'lease-revoke', key: undefined, outcome: refused(ERRORS.LeaseNotFound) };
+  if (keys === undefined)
+    return { what: 'lease-revoke', key: undefined, outcome: refused(ERRORS.LeaseNotFound) };
   if (keys.length > 0) {
     const txn = kv.writeTxn();
-    for (const key of isRuleDisabled(server.config, 'revoke-half') ? keys.slice(0, 1) : keys) txn.deleteRange(key);
+    for (const key of isRuleDisabled(server.config, 'revoke-half') ? keys.slice(0, 1) : keys)
+      txn.deleteRange(key);
     txn.end();
   }
   return {
     what: 'lease-revoke',
     key: keys[0],
-    outcome: applied({ type: 'lease-revoke', value: { header: revisionHeader(kv.currentRevision) } }),
+    outcome: applied({
+      type: 'lease-revoke',
+      value: { header: revisionHeader(kv.currentRevision) },
+    }),
   };
 }

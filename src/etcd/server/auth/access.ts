@@ -28,8 +28,13 @@ const NEEDS: ReadonlyMap<string, Need> = new Map<string, Need>([
 ]);
 
 /** Why a call is refused before anything is done for it. */
-export function refuseCaller(server: ServerState, call: OpenCall, body: Bytes): ApiError | undefined {
-  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls) return undefined;
+export function refuseCaller(
+  server: ServerState,
+  call: OpenCall,
+  body: Bytes,
+): ApiError | undefined {
+  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls)
+    return undefined;
   const need = needOf(call.method, body);
   if (need === undefined) return undefined;
   const who = whoAsks(server, call);
@@ -44,11 +49,17 @@ function needOf(method: string, body: Bytes): Need | undefined {
 }
 
 /** Why someone may not renew a lease: whoever keeps keys alive must be allowed to write them. */
-export const refuseRenewal = (server: ServerState, call: Pick<OpenCall, 'token'>, id: bigint): ApiError | undefined =>
-  refuseLeases(server, call, [id], 'write');
+export const refuseRenewal = (
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+  id: bigint,
+): ApiError | undefined => refuseLeases(server, call, [id], 'write');
 
 /** Why someone is not told which leases there are. */
-export const refuseLeaseList = (server: ServerState, call: Pick<OpenCall, 'token'>): ApiError | undefined =>
+export const refuseLeaseList = (
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+): ApiError | undefined =>
   refuseLeases(
     server,
     call,
@@ -62,7 +73,8 @@ function refuseLeases(
   ids: readonly bigint[],
   what: 'read' | 'write',
 ): ApiError | undefined {
-  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls) return undefined;
+  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls)
+    return undefined;
   const who = whoAsks(server, call);
   if (!who.ok) return who.error;
   if (who.info.username === '') return ERRORS.UserEmpty;
@@ -73,7 +85,12 @@ function refuseLeases(
   return undefined;
 }
 
-function refuseKeys(server: ServerState, who: AuthInfo, id: bigint, what: 'read' | 'write'): ApiError | undefined {
+function refuseKeys(
+  server: ServerState,
+  who: AuthInfo,
+  id: bigint,
+  what: 'read' | 'write',
+): ApiError | undefined {
   for (const key of server.machine.lessor.get(leaseId(id))?.keys ?? []) {
     const refusal = server.machine.auth.refuse(who, what, key, EMPTY_BYTES);
     if (refusal !== undefined) return refusal;

@@ -14,11 +14,24 @@ export type AuthApplied =
   | { readonly what: string; readonly ok: true; readonly send: SendAnswer }
   | { readonly what: string; readonly ok: false; readonly error: ApiError };
 
-function done<Response extends Headed>(what: string, method: Answering<Response>, response: Response): AuthApplied {
-  return { what, ok: true, send: (server, call, cause) => answer(server, call, method, response, cause) };
+function done<Response extends Headed>(
+  what: string,
+  method: Answering<Response>,
+  response: Response,
+): AuthApplied {
+  return {
+    what,
+    ok: true,
+    send: (server, call, cause) => answer(server, call, method, response, cause),
+  };
 }
 
-function change<Response extends Headed>(what: string, method: Answering<Response>, response: Response, refusal: AuthOutcome): AuthApplied {
+function change<Response extends Headed>(
+  what: string,
+  method: Answering<Response>,
+  response: Response,
+  refusal: AuthOutcome,
+): AuthApplied {
   return refusal === undefined ? done(what, method, response) : { what, ok: false, error: refusal };
 }
 
@@ -30,9 +43,18 @@ const refuseManager = ({ machine }: ServerState, who: AuthInfo): AuthOutcome =>
 
 /** Applies an auth entry; undefined if it is none. */
 export function applyAuth(server: ServerState, r: InternalRaftRequest): AuthApplied | undefined {
-  if (r.authenticate !== undefined) return applyAuthenticate(server, r.authenticate.name, r.authenticate.simpleToken);
-  const who: AuthInfo = { username: r.header?.username ?? '', revision: Number(r.header?.authRevision ?? 0n) };
-  return applyQuestion(server, r, who) ?? applySwitch(server, r, who) ?? applyUser(server, r, who) ?? applyRole(server, r, who);
+  if (r.authenticate !== undefined)
+    return applyAuthenticate(server, r.authenticate.name, r.authenticate.simpleToken);
+  const who: AuthInfo = {
+    username: r.header?.username ?? '',
+    revision: Number(r.header?.authRevision ?? 0n),
+  };
+  return (
+    applyQuestion(server, r, who) ??
+    applySwitch(server, r, who) ??
+    applyUser(server, r, who) ??
+    applyRole(server, r, who)
+  );
 }
 
 function applyAuthenticate(server: ServerState, name: string, prefix: string): AuthApplied {
@@ -46,24 +68,60 @@ function applyAuthenticate(server: ServerState, name: string, prefix: string): A
 }
 
 /** What users may also ask of themselves. */
-function applyQuestion(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+function applyQuestion(
+  server: ServerState,
+  r: InternalRaftRequest,
+  who: AuthInfo,
+): AuthApplied | undefined {
   const { auth } = server.machine;
   const denied = refuseManager(server, who);
   if (r.authUserGet !== undefined) {
     const { name } = r.authUserGet;
     const roles = auth.rolesOf(name);
-    const refusal = denied !== undefined && name !== who.username ? denied : roles === undefined ? ERRORS.UserNotFound : undefined;
-    return change('user-get', AuthService.UserGet, { header: undefined, roles: roles ?? [] }, refusal);
+    const refusal =
+      denied !== undefined && name !== who.username
+        ? denied
+        : roles === undefined
+          ? ERRORS.UserNotFound
+          : undefined;
+    return change(
+      'user-get',
+      AuthService.UserGet,
+      { header: undefined, roles: roles ?? [] },
+      refusal,
+    );
   }
   if (r.authRoleGet !== undefined) {
     const { role } = r.authRoleGet;
     const perm = auth.permissionsOf(role);
     const isOwn = auth.rolesOf(who.username)?.includes(role) ?? false;
-    const refusal = denied !== undefined && !isOwn ? denied : perm === undefined ? ERRORS.RoleNotFound : undefined;
-    return change('role-get', AuthService.RoleGet, { header: undefined, perm: perm ?? [] }, refusal);
+    const refusal =
+      denied !== undefined && !isOwn
+        ? denied
+        : perm === undefined
+          ? ERRORS.RoleNotFound
+          : undefined;
+    return change(
+      'role-get',
+      AuthService.RoleGet,
+      { header: undefined, perm: perm ?? [] },
+      refusal,
+    );
   }
-  if (r.authUserList !== undefined) return change('user-list', AuthService.UserList, { header: undefined, users: auth.users() }, denied);
-  if (r.authRoleList !== undefined) return change('role-list', AuthService.RoleList, { header: undefined, roles: auth.roles() }, denied);
+  if (r.authUserList !== undefined)
+    return change(
+      'user-list',
+      AuthService.UserList,
+      { header: undefined, users: auth.users() },
+      denied,
+    );
+  if (r.authRoleList !== undefined)
+    return change(
+      'role-list',
+      AuthService.RoleList,
+      { header: undefined, roles: auth.roles() },
+      denied,
+    );
   if (r.authStatus !== undefined)
     return change(
       'auth-status',
@@ -74,16 +132,30 @@ function applyQuestion(server: ServerState, r: InternalRaftRequest, who: AuthInf
   return undefined;
 }
 
-function applySwitch(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+function applySwitch(
+  server: ServerState,
+  r: InternalRaftRequest,
+  who: AuthInfo,
+): AuthApplied | undefined {
   const { auth } = server.machine;
-  if (r.authEnable !== undefined) return change('auth-enable', AuthService.AuthEnable, EMPTY, refuseManager(server, who) ?? auth.enable());
+  if (r.authEnable !== undefined)
+    return change(
+      'auth-enable',
+      AuthService.AuthEnable,
+      EMPTY,
+      refuseManager(server, who) ?? auth.enable(),
+    );
   if (r.authDisable === undefined) return undefined;
   const refusal = refuseManager(server, who) ?? auth.disable();
   if (refusal === undefined) server.tokens.forget();
   return change('auth-disable', AuthService.AuthDisable, EMPTY, refusal);
 }
 
-function applyUser(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+function applyUser(
+  server: ServerState,
+  r: InternalRaftRequest,
+  who: AuthInfo,
+): AuthApplied | undefined {
   const { auth } = server.machine;
   const denied = refuseManager(server, who);
   if (r.authUserAdd !== undefined) {
@@ -104,26 +176,60 @@ function applyUser(server: ServerState, r: InternalRaftRequest, who: AuthInfo): 
   }
   if (r.authUserGrantRole !== undefined) {
     const { user, role } = r.authUserGrantRole;
-    return change('user-grant-role', AuthService.UserGrantRole, EMPTY, denied ?? auth.grantRole(user, role));
+    return change(
+      'user-grant-role',
+      AuthService.UserGrantRole,
+      EMPTY,
+      denied ?? auth.grantRole(user, role),
+    );
   }
   if (r.authUserRevokeRole === undefined) return undefined;
   const { name, role } = r.authUserRevokeRole;
-  return change('user-revoke-role', AuthService.UserRevokeRole, EMPTY, denied ?? auth.revokeRole(name, role));
+  return change(
+    'user-revoke-role',
+    AuthService.UserRevokeRole,
+    EMPTY,
+    denied ?? auth.revokeRole(name, role),
+  );
 }
 
-function applyRole(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+function applyRole(
+  server: ServerState,
+  r: InternalRaftRequest,
+  who: AuthInfo,
+): AuthApplied | undefined {
   const { auth } = server.machine;
   const denied = refuseManager(server, who);
-  if (r.authRoleAdd !== undefined) return change('role-add', AuthService.RoleAdd, EMPTY, denied ?? auth.addRole(r.authRoleAdd.name));
+  if (r.authRoleAdd !== undefined)
+    return change(
+      'role-add',
+      AuthService.RoleAdd,
+      EMPTY,
+      denied ?? auth.addRole(r.authRoleAdd.name),
+    );
   if (r.authRoleDelete !== undefined)
-    return change('role-delete', AuthService.RoleDelete, EMPTY, denied ?? auth.deleteRole(r.authRoleDelete.role));
+    return change(
+      'role-delete',
+      AuthService.RoleDelete,
+      EMPTY,
+      denied ?? auth.deleteRole(r.authRoleDelete.role),
+    );
   if (r.authRoleGrantPermission !== undefined) {
     const { name, perm } = r.authRoleGrantPermission;
     // 3.4 looks for the role first, and falls over a missing permission; 3.5 looks at the permission first.
-    const isUnknown = versionRules(server.config).findsRoleFirst && auth.permissionsOf(name) === undefined;
+    const isUnknown =
+      versionRules(server.config).findsRoleFirst && auth.permissionsOf(name) === undefined;
     const isEmpty =
-      perm !== undefined && versionRules(server.config).refusesEmptyPermissions && !isPermissionRange(perm.key, perm.rangeEnd);
-    const refusal = denied ?? (isUnknown ? ERRORS.RoleNotFound : isEmpty ? ERRORS.InvalidAuthMgmt : auth.grantPermission(name, perm));
+      perm !== undefined &&
+      versionRules(server.config).refusesEmptyPermissions &&
+      !isPermissionRange(perm.key, perm.rangeEnd);
+    const refusal =
+      denied ??
+      (isUnknown
+        ? ERRORS.RoleNotFound
+        : isEmpty
+          ? ERRORS.InvalidAuthMgmt
+          : auth.grantPermission(name, perm));
     return change('role-grant-permission', AuthService.RoleGrantPermission, EMPTY, refusal);
   }
   if (r.authRoleRevokePermission === undefined) return undefined;

@@ -13,7 +13,12 @@ const TOKEN_LETTERS = 16;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** A linearizable read later: whether the password is right, by users and revision that are not old. */
-export function authenticate(server: ServerState, call: OpenCall, body: Bytes, cause: EventId): void {
+export function authenticate(
+  server: ServerState,
+  call: OpenCall,
+  body: Bytes,
+  cause: EventId,
+): void {
   const { name, password } = AuthenticateRequest.decode(body);
   const refusal = server.machine.auth.checkPassword(name, password);
   if (refusal !== undefined) {
@@ -24,6 +29,9 @@ export function authenticate(server: ServerState, call: OpenCall, body: Bytes, c
     server.config.seed,
     `token/${server.config.name}/${server.info.incarnation}/${server.machine.appliedIndex}/${call.id.client}/${call.id.call}`,
   );
-  const simpleToken = Array.from({ length: TOKEN_LETTERS }, () => LETTERS[random.nextBelow(LETTERS.length)] ?? 'a').join('');
+  const simpleToken = Array.from(
+    { length: TOKEN_LETTERS },
+    () => LETTERS[random.nextBelow(LETTERS.length)] ?? 'a',
+  ).join('');
   proposeCall(server, call.id, { authenticate: { name, password: '', simpleToken } }, cause);
 }

@@ -5,7 +5,13 @@
 
 import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
-import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '#etcd/api/gen/rpc.ts';
+import type {
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo } from '#etcd/auth/auth-store.ts';
 import { leaseId } from '#base/brand.ts';
@@ -16,8 +22,11 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 
 type Refusal = ApiError | undefined;
 
-const refuseRange = (server: ServerState, who: AuthInfo, r: Pick<RangeRequest, 'key' | 'rangeEnd'>): Refusal =>
-  server.machine.auth.refuse(who, 'read', r.key, r.rangeEnd);
+const refuseRange = (
+  server: ServerState,
+  who: AuthInfo,
+  r: Pick<RangeRequest, 'key' | 'rangeEnd'>,
+): Refusal => server.machine.auth.refuse(who, 'read', r.key, r.rangeEnd);
 
 function refusePut(server: ServerState, who: AuthInfo, r: PutRequest): Refusal {
   const { auth } = server.machine;
@@ -39,7 +48,8 @@ function refuseLease(server: ServerState, who: AuthInfo, id: bigint): Refusal {
 }
 
 const refuseDelete = (server: ServerState, who: AuthInfo, r: DeleteRangeRequest): Refusal =>
-  server.machine.auth.refuse(who, 'write', r.key, r.rangeEnd) ?? (r.prevKv ? refuseRange(server, who, r) : undefined);
+  server.machine.auth.refuse(who, 'write', r.key, r.rangeEnd) ??
+  (r.prevKv ? refuseRange(server, who, r) : undefined);
 
 function refuseOp(server: ServerState, who: AuthInfo, { request }: RequestOp): Refusal {
   switch (request?.type) {
@@ -51,7 +61,9 @@ function refuseOp(server: ServerState, who: AuthInfo, { request }: RequestOp): R
     case 'requestDeleteRange':
       return refuseDelete(server, who, request.value);
     case 'requestTxn': // neither 3.4.23 nor 3.5.16 looks into a nested one: what it does is done whoever asks
-      return versionRules(server.config).guardsAllCalls ? refuseTxn(server, who, request.value) : undefined;
+      return versionRules(server.config).guardsAllCalls
+        ? refuseTxn(server, who, request.value)
+        : undefined;
     case undefined:
       return undefined;
   }
@@ -72,7 +84,10 @@ function refuseTxn(server: ServerState, who: AuthInfo, r: TxnRequest): Refusal {
 /** Why an entry's request is refused where it is applied; the entry says who asked. */
 export function refuseEntry(server: ServerState, r: InternalRaftRequest): Refusal {
   if (!server.machine.auth.isEnabled || server.machine.alarms.isPastAuth) return undefined;
-  const who: AuthInfo = { username: r.header?.username ?? '', revision: Number(r.header?.authRevision ?? 0n) };
+  const who: AuthInfo = {
+    username: r.header?.username ?? '',
+    revision: Number(r.header?.authRevision ?? 0n),
+  };
   if (r.put !== undefined) return refusePut(server, who, r.put);
   if (r.deleteRange !== undefined) return refuseDelete(server, who, r.deleteRange);
   if (r.txn !== undefined) return refuseTxn(server, who, r.txn);
@@ -89,11 +104,17 @@ export function refuseRead(
   const who = whoAsks(server, call);
   if (!who.ok) return who.error;
   if (!server.machine.auth.isEnabled) return undefined;
-  return 'range' in request ? refuseRange(server, who.info, request.range) : refuseTxn(server, who.info, request.txn);
+  return 'range' in request
+    ? refuseRange(server, who.info, request.range)
+    : refuseTxn(server, who.info, request.txn);
 }
 
 /** Why someone is not told the keys of a lease: all of them must be his to read. */
-export function refuseKeysOfLease(server: ServerState, call: Pick<OpenCall, 'token'>, id: bigint): Refusal {
+export function refuseKeysOfLease(
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+  id: bigint,
+): Refusal {
   if (!server.machine.auth.isEnabled) return undefined;
   const who = whoAsks(server, call);
   if (!who.ok) return who.error;
@@ -106,11 +127,20 @@ export function refuseKeysOfLease(server: ServerState, call: Pick<OpenCall, 'tok
 }
 
 /** Why a watch is refused. */
-export function refuseWatch(server: ServerState, call: Pick<OpenCall, 'token'>, range: Pick<RangeRequest, 'key' | 'rangeEnd'>): Refusal {
+export function refuseWatch(
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+  range: Pick<RangeRequest, 'key' | 'rangeEnd'>,
+): Refusal {
   const who = whoAsks(server, call);
   // Of a watch from a key on, etcd up to 3.5.16 looks at that key alone.
-  const isFirstOnly = range.rangeEnd.length === 1 && range.rangeEnd[0] === 0 && !versionRules(server.config).guardsAllCalls;
-  return who.ok ? refuseRange(server, who.info, isFirstOnly ? { ...range, rangeEnd: EMPTY_BYTES } : range) : who.error;
+  const isFirstOnly =
+    range.rangeEnd.length === 1 &&
+    range.rangeEnd[0] === 0 &&
+    !versionRules(server.config).guardsAllCalls;
+  return who.ok
+    ? refuseRange(server, who.info, isFirstOnly ? { ...range, rangeEnd: EMPTY_BYTES } : range)
+    : who.error;
 }
 
 /** Why someone may not change the membership. */
@@ -122,5 +152,7 @@ export function refuseOperator(server: ServerState, call: Pick<OpenCall, 'token'
 /** Why someone may not use a maintenance call: 3.4 and 3.5 give these errors without a code. */
 export function refuseMaintenance(server: ServerState, call: Pick<OpenCall, 'token'>): Refusal {
   const refusal = refuseOperator(server, call);
-  return refusal === undefined || versionRules(server.config).guardsAllCalls ? refusal : bareAuthError(refusal);
+  return refusal === undefined || versionRules(server.config).guardsAllCalls
+    ? refusal
+    : bareAuthError(refusal);
 }

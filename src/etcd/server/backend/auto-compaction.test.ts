@@ -14,11 +14,14 @@ const boot = (nodes: number, autoCompaction: ServerSettings['autoCompaction']): 
 const put = (c: TestCluster, times: number, i = c.leader): void => {
   for (let n = 0; n < times; n++) c.call(i, KVService.Put, { key: utf8('k') });
 };
-const compacted = (c: TestCluster): readonly number[] => c.slots.map((_, i) => c.status(i).compactRevision);
+const compacted = (c: TestCluster): readonly number[] =>
+  c.slots.map((_, i) => c.status(i).compactRevision);
 const lines = (c: TestCluster, message: string) =>
   c.trace
     .flatMap((block) => decodeTrace(block))
-    .flatMap((event) => (event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : []));
+    .flatMap((event) =>
+      event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : [],
+    );
 
 describe('auto-compaction by revision', () => {
   it('keeps the last so many, every five minutes, on all members, asked for by the leader alone', () => {
@@ -28,7 +31,9 @@ describe('auto-compaction by revision', () => {
     expect(compacted(c)).toEqual([-1, -1, -1]);
     c.run(70 * SECOND);
     expect(compacted(c)).toEqual([21, 21, 21]);
-    expect(lines(c, 'starting auto revision compaction')).toEqual([{ revision: 21, 'revision-compaction-retention': 10 }]);
+    expect(lines(c, 'starting auto revision compaction')).toEqual([
+      { revision: 21, 'revision-compaction-retention': 10 },
+    ]);
     expect(lines(c, 'completed auto revision compaction')).toHaveLength(1);
     c.run(10 * MINUTE);
     expect(lines(c, 'starting auto revision compaction')).toHaveLength(1);
@@ -56,7 +61,10 @@ describe('auto-compaction by period', () => {
     c.run(10 * MINUTE);
     const [kept = 0] = compacted(c);
     expect([kept >= 21, kept <= 41]).toEqual([true, true]);
-    expect(lines(c, 'starting auto periodic compaction')[0]).toEqual({ revision: 1, 'compact-period': '10m0s' });
+    expect(lines(c, 'starting auto periodic compaction')[0]).toEqual({
+      revision: 1,
+      'compact-period': '10m0s',
+    });
   });
 
   it('goes on with a new leader, who has taken notes too', () => {

@@ -26,13 +26,21 @@ export function onAutoCompaction(server: ServerState, cause: EventId): void {
     const looks = Math.floor(settings.retentionMicros / pauseOf(settings)) + 1;
     const [oldest = revision] = compactor.notes;
     compactor.notes = [...compactor.notes, revision].slice(-looks);
-    const interval = compactor.isFirst ? settings.retentionMicros : Math.min(settings.retentionMicros, HOUR_MICROS);
-    if (!isLeader(server) || now - compactor.lastSuccess < interval || oldest === compactor.lastRevision) return;
+    const interval = compactor.isFirst
+      ? settings.retentionMicros
+      : Math.min(settings.retentionMicros, HOUR_MICROS);
+    if (
+      !isLeader(server) ||
+      now - compactor.lastSuccess < interval ||
+      oldest === compactor.lastRevision
+    )
+      return;
     compactor.isFirst = false;
     compact(server, oldest, cause);
   } else if (settings.mode === 'revision') {
     const target = revision - settings.retentionRevisions;
-    if (isLeader(server) && target > 0 && target !== compactor.lastRevision) compact(server, target, cause);
+    if (isLeader(server) && target > 0 && target !== compactor.lastRevision)
+      compact(server, target, cause);
   }
 }
 
@@ -42,14 +50,22 @@ function fieldsOf(server: ServerState, revision: number) {
   const mode =
     settings.mode === 'periodic'
       ? { 'compact-period': goDuration(settings.retentionMicros) }
-      : { 'revision-compaction-retention': settings.mode === 'revision' ? settings.retentionRevisions : 0 };
+      : {
+          'revision-compaction-retention':
+            settings.mode === 'revision' ? settings.retentionRevisions : 0,
+        };
   return { revision, ...mode };
 }
 
-const isPeriodic = (server: ServerState): boolean => settingsOf(server.config).autoCompaction.mode === 'periodic';
+const isPeriodic = (server: ServerState): boolean =>
+  settingsOf(server.config).autoCompaction.mode === 'periodic';
 
 function compact(server: ServerState, revision: number, cause: EventId): void {
-  const event = server.out.log(isPeriodic(server) ? 'periodic-starting' : 'revision-starting', fieldsOf(server, revision), cause);
+  const event = server.out.log(
+    isPeriodic(server) ? 'periodic-starting' : 'revision-starting',
+    fieldsOf(server, revision),
+    cause,
+  );
   server.compactor.asked = revision;
   server.compactor.askedAt = server.out.now;
   const id = server.ids.next();
@@ -62,13 +78,26 @@ function compact(server: ServerState, revision: number, cause: EventId): void {
 }
 
 /** Its compaction was applied, refused or given up. @param error undefined: it was applied */
-export function onAutoCompacted(server: ServerState, error: Pick<ApiError, 'message'> | undefined, cause: EventId): void {
+export function onAutoCompacted(
+  server: ServerState,
+  error: Pick<ApiError, 'message'> | undefined,
+  cause: EventId,
+): void {
   const { compactor } = server;
   const fields = fieldsOf(server, compactor.asked);
   if (error === undefined || error.message === ERRORS.Compacted.message) {
     compactor.lastRevision = compactor.asked;
     compactor.lastSuccess = server.out.now;
     const took = goDuration(server.out.now - compactor.askedAt);
-    server.out.log(isPeriodic(server) ? 'periodic-completed' : 'revision-completed', { ...fields, took }, cause);
-  } else server.out.log(isPeriodic(server) ? 'periodic-failed' : 'revision-failed', { ...fields, error: error.message }, cause);
+    server.out.log(
+      isPeriodic(server) ? 'periodic-completed' : 'revision-completed',
+      { ...fields, took },
+      cause,
+    );
+  } else
+    server.out.log(
+      isPeriodic(server) ? 'periodic-failed' : 'revision-failed',
+      { ...fields, error: error.message },
+      cause,
+    );
 }

@@ -31,12 +31,14 @@ function twoFields(first: bigint, second: bigint): Bytes {
 /** A lease as it is stored (src/etcd/api/proto/lease.proto). */
 function leaseFields(id: bigint, ttl: bigint, remaining: bigint): Bytes {
   const w = new BinaryWriter();
-  for (const [i, field] of [id, ttl, remaining].entries()) if (field !== 0n) w.uint32(8 * (i + 1)).int64(BigInt.asIntN(64, field));
+  for (const [i, field] of [id, ttl, remaining].entries())
+    if (field !== 0n) w.uint32(8 * (i + 1)).int64(BigInt.asIntN(64, field));
   return w.finish();
 }
 
 /** A number where JSON would lose digits. */
-const withId = (id: bigint, rest: object): string => JSON.stringify({ id: 0, ...rest }).replace('"id":0', `"id":${id}`);
+const withId = (id: bigint, rest: object): string =>
+  JSON.stringify({ id: 0, ...rest }).replace('"id":0', `"id":${id}`);
 
 /** Raft's configuration as 3.5 stores it. */
 function confStateJson({ voters, learners }: ConfState): string {
@@ -49,7 +51,10 @@ function confStateJson({ voters, learners }: ConfState): string {
  * Every bucket but `key` and `meta`, empty ones included. Users and roles are not modelled byte by byte: etcd's hashes
  * of passwords are random.
  */
-export function otherBuckets({ cluster, lessor, alarms, auth }: StateMachine, isNewer: boolean): readonly BackendBucket[] {
+export function otherBuckets(
+  { cluster, lessor, alarms, auth }: StateMachine,
+  isNewer: boolean,
+): readonly BackendBucket[] {
   const members = cluster
     .list()
     .map(({ id, peerUrls, isLearner, name, clientUrls }) =>
@@ -65,17 +70,35 @@ export function otherBuckets({ cluster, lessor, alarms, auth }: StateMachine, is
       ),
     )
     .sort((a, b) => (asText(a.key) < asText(b.key) ? -1 : 1));
-  const leases = lessor.list().toSorted((a, b) => (BigInt.asUintN(64, a.id) < BigInt.asUintN(64, b.id) ? -1 : 1));
-  const enabled: readonly Pair[] = auth.isEnabled ? [{ key: utf8('authEnabled'), value: Uint8Array.of(1) }] : [];
+  const leases = lessor
+    .list()
+    .toSorted((a, b) => (BigInt.asUintN(64, a.id) < BigInt.asUintN(64, b.id) ? -1 : 1));
+  const enabled: readonly Pair[] = auth.isEnabled
+    ? [{ key: utf8('authEnabled'), value: Uint8Array.of(1) }]
+    : [];
   return [
-    { name: 'alarm', pairs: alarms.list().map(({ memberId, type }) => ({ key: twoFields(memberId, BigInt(type)), value: utf8('') })) },
-    { name: 'auth', pairs: [...enabled, { key: utf8('authRevision'), value: bigEndian(BigInt(auth.revision)) }] },
+    {
+      name: 'alarm',
+      pairs: alarms
+        .list()
+        .map(({ memberId, type }) => ({ key: twoFields(memberId, BigInt(type)), value: utf8('') })),
+    },
+    {
+      name: 'auth',
+      pairs: [...enabled, { key: utf8('authRevision'), value: bigEndian(BigInt(auth.revision)) }],
+    },
     { name: 'authRoles', pairs: [] },
     { name: 'authUsers', pairs: [] },
-    { name: 'cluster', pairs: cluster.version === undefined ? [] : [text('clusterVersion', cluster.version)] },
+    {
+      name: 'cluster',
+      pairs: cluster.version === undefined ? [] : [text('clusterVersion', cluster.version)],
+    },
     {
       name: 'lease',
-      pairs: leases.map(({ id, ttl, storedRemaining }) => ({ key: bigEndian(id), value: leaseFields(id, ttl, storedRemaining) })),
+      pairs: leases.map(({ id, ttl, storedRemaining }) => ({
+        key: bigEndian(id),
+        value: leaseFields(id, ttl, storedRemaining),
+      })),
     },
     { name: 'members', pairs: members },
     { name: 'members_removed', pairs: [] },
@@ -89,9 +112,16 @@ const asText = (bytes: Bytes): string => String.fromCharCode(...bytes);
  * term. 3.4 writes the index with each change of the keys and not otherwise (seen in a snapshot of it).
  */
 export function metaPairs(machine: StateMachine, isNewer: boolean): readonly Pair[] {
-  const index = { key: utf8('consistent_index'), value: bigEndian(BigInt(isNewer ? machine.appliedIndex : machine.changedIndex)) };
+  const index = {
+    key: utf8('consistent_index'),
+    value: bigEndian(BigInt(isNewer ? machine.appliedIndex : machine.changedIndex)),
+  };
   if (!isNewer) return [index];
-  return [...hashedMetaPairs(machine, isNewer), index, { key: utf8('term'), value: bigEndian(BigInt(machine.appliedTerm)) }];
+  return [
+    ...hashedMetaPairs(machine, isNewer),
+    index,
+    { key: utf8('term'), value: bigEndian(BigInt(machine.appliedTerm)) },
+  ];
 }
 
 /** The part of it that counts in the hash of the whole backend. */

@@ -12,7 +12,8 @@ const TYPES = ['idle', 'committing', 'defragmenting'] as const;
 export function writeBackendWork(w: Writer, work: BackendWork): void {
   w.u8(TYPES.indexOf(work.type));
   if (work.type === 'committing') w.varint(work.op).varint(work.since);
-  else if (work.type === 'defragmenting') w.varint(work.call.client).varint(work.call.call).varint(work.since).varint(work.doneAt);
+  else if (work.type === 'defragmenting')
+    w.varint(work.call.client).varint(work.call.call).varint(work.since).varint(work.doneAt);
 }
 
 /** @throws DecodeError */
@@ -24,7 +25,12 @@ export function readBackendWork(r: Reader): BackendWork {
     case 'committing':
       return { type, op: r.varint(), since: simTime(r.varint()) };
     case 'defragmenting':
-      return { type, call: { client: r.varint(), call: r.varint() }, since: simTime(r.varint()), doneAt: simTime(r.varint()) };
+      return {
+        type,
+        call: { client: r.varint(), call: r.varint() },
+        since: simTime(r.varint()),
+        doneAt: simTime(r.varint()),
+      };
     default:
       throw new DecodeError('unknown work of the backend');
   }

@@ -10,12 +10,17 @@ const FINISHED = 'finished scheduled compaction';
 describe('the physical pass of a compaction', () => {
   it('goes on after a restart from a snapshot that was taken in its midst', () => {
     const settings = { compactionBatchLimit: 1, compactionSleepMicros: SECOND };
-    const c = new TestCluster({ nodes: 1, config: { snapshotCount: 20, snapshotCatchUpEntries: 5, settings } }).boot();
+    const c = new TestCluster({
+      nodes: 1,
+      config: { snapshotCount: 20, snapshotCatchUpEntries: 5, settings },
+    }).boot();
     const put = (times: number): void => {
       for (let n = 0; n < times; n++) c.call(0, KVService.Put, { key: utf8('k') });
     };
     const finished = (): number =>
-      c.trace.flatMap((block) => decodeTrace(block)).filter((event) => event.type === 'log' && event.message === FINISHED).length;
+      c.trace
+        .flatMap((block) => decodeTrace(block))
+        .filter((event) => event.type === 'log' && event.message === FINISHED).length;
     put(40);
     c.call(0, KVService.Compact, { revision: 40n });
     put(30);

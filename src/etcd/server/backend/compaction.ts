@@ -45,9 +45,14 @@ export function onCompactionTimer(server: ServerState): void {
   releaseWaits(server, machine.kv.finishedCompactRevision);
 }
 
-function logFinished({ config, loop, machine, out, checks }: ServerState, { revision, since, hash, follows }: FinishedCompaction): void {
+function logFinished(
+  { config, loop, machine, out, checks }: ServerState,
+  { revision, since, hash, follows }: FinishedCompaction,
+): void {
   const took = goDuration(out.now - loop.compactionSince);
-  const more = versionRules(config).hasNewMethods ? { hash: hash ?? 0, ...sizeFields(machine.kv.size) } : {};
+  const more = versionRules(config).hasNewMethods
+    ? { hash: hash ?? 0, ...sizeFields(machine.kv.size) }
+    : {};
   out.log('compaction-finished', { 'compact-revision': revision, took, ...more });
   if (hash === undefined) return;
   if (follows) {
@@ -61,5 +66,6 @@ function releaseWaits(server: ServerState, finished: number): void {
   const done = server.loop.compactWaits.filter(({ revision }) => revision <= finished);
   if (done.length === 0) return;
   server.loop.compactWaits = server.loop.compactWaits.filter(({ revision }) => revision > finished);
-  for (const { call } of done) answer(server, call, KVService.Compact, { header: undefined }, server.out.cause);
+  for (const { call } of done)
+    answer(server, call, KVService.Compact, { header: undefined }, server.out.cause);
 }

@@ -10,7 +10,12 @@ import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { Alarm } from '#etcd/server/state/alarms.ts';
 import { toApiError } from '#etcd/server/responses/kv-messages.ts';
-import { coreOf, serverVersion, storageVersion, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  coreOf,
+  serverVersion,
+  storageVersion,
+  type ServerState,
+} from '#etcd/server/state/server-state.ts';
 import { quotaOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { HashKvResult } from '#etcd/mvcc/hash.ts';
@@ -23,7 +28,8 @@ export const ALARM_NAMES: ReadonlyMap<AlarmType, string> = new Map<AlarmType, st
 ]);
 
 /** Known alarms by name, others by number, as Go prints them. */
-export const alarmName = (type: number): string => (type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`)); // any number may be asked for
+export const alarmName = (type: number): string =>
+  type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`); // any number may be asked for
 
 /** An alarm as Go prints the message: fields that are zero are left out. */
 export const alarmText = ({ memberId, type }: Alarm): string =>
@@ -62,8 +68,11 @@ export function status(server: ServerState, call: OpenCall): void {
 }
 
 /** What 3.6 tells besides. */
-function storageFields(server: ServerState): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
-  if (!versionRules(server.config).hasStorageVersion) return { storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
+function storageFields(
+  server: ServerState,
+): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
+  if (!versionRules(server.config).hasStorageVersion)
+    return { storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
   const { downgradeTo } = server.machine.cluster;
   return {
     storageVersion: storageVersion(server) ?? '',
@@ -79,7 +88,10 @@ export function dbSizeOf(server: ServerState): { readonly total: number; readonl
 }
 
 /** What a compaction at that revision has made of it is told as it was, though some of that is gone now. */
-export function hashAt(server: ServerState, revision: number): Pick<HashKvResult, 'type' | 'hash' | 'compactRevision'> | MvccError {
+export function hashAt(
+  server: ServerState,
+  revision: number,
+): Pick<HashKvResult, 'type' | 'hash' | 'compactRevision'> | MvccError {
   const stored = server.checks.hashes.findLast((one) => one.revision === revision);
   return stored === undefined ? server.machine.kv.hashKv(revision) : { type: 'hash', ...stored };
 }
@@ -99,7 +111,9 @@ export function hashKv(server: ServerState, call: OpenCall, body: Bytes): void {
       header: undefined,
       hash: result.hash,
       compactRevision: BigInt(result.compactRevision),
-      hashRevision: versionRules(server.config).hasStorageVersion ? BigInt(revision || server.machine.kv.currentRevision) : 0n,
+      hashRevision: versionRules(server.config).hasStorageVersion
+        ? BigInt(revision || server.machine.kv.currentRevision)
+        : 0n,
     },
     call.event,
   );
@@ -107,6 +121,9 @@ export function hashKv(server: ServerState, call: OpenCall, body: Bytes): void {
 
 export function hashBackend(server: ServerState, call: OpenCall): void {
   const isNewer = versionRules(server.config).backendHasRaftState;
-  const hash = server.machine.kv.hashBackend(otherBuckets(server.machine, isNewer), hashedMetaPairs(server.machine, isNewer));
+  const hash = server.machine.kv.hashBackend(
+    otherBuckets(server.machine, isNewer),
+    hashedMetaPairs(server.machine, isNewer),
+  );
   answer(server, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
 }

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, PutRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  AlarmRequest,
+  AlarmRequest_AlarmAction,
+  AlarmType,
+  PutRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { utf8 } from '#base/bytes.ts';
@@ -13,7 +18,11 @@ describe('writes that are let in together and do not fit together', () => {
     // What comes in just before the backend commits is applied afterwards, when the database has grown.
     for (const slot of c.slots) slot.backendMicros = 300 * MS;
     const puts = Array.from({ length: 30 }, (_, i) => {
-      const put = c.open(c.leader, KVService.Put, PutRequest.create({ key: utf8(`k${i}`), value: new Uint8Array(30_000) }));
+      const put = c.open(
+        c.leader,
+        KVService.Put,
+        PutRequest.create({ key: utf8(`k${i}`), value: new Uint8Array(30_000) }),
+      );
       c.run(5 * MS);
       return put;
     });
@@ -22,7 +31,11 @@ describe('writes that are let in together and do not fit together', () => {
     return { c, codes };
   };
   const alarms = (c: TestCluster) =>
-    c.call(c.leader, MaintenanceService.Alarm, AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET })).response?.alarms ?? [];
+    c.call(
+      c.leader,
+      MaintenanceService.Alarm,
+      AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET }),
+    ).response?.alarms ?? [];
 
   it('are refused where they are applied, and whoever finds that raises its alarm before it says so', () => {
     const { c, codes } = filled(3);
@@ -32,14 +45,21 @@ describe('writes that are let in together and do not fit together', () => {
     expect(raised).toContainEqual({ memberID: c.status(c.leader).id, alarm: AlarmType.NOSPACE });
     const raising = c.trace
       .flatMap((block) => decodeTrace(block))
-      .filter((event) => event.type === 'log' && event.message === 'message exceeded backend quota; raising alarm');
+      .filter(
+        (event) =>
+          event.type === 'log' && event.message === 'message exceeded backend quota; raising alarm',
+      );
     expect(raising.length).toBeGreaterThan(0);
   });
 
   it('raise nothing again when a member applies its log once more after a restart', () => {
     const { c } = filled(1);
     for (const { memberID } of alarms(c))
-      c.call(0, MaintenanceService.Alarm, AlarmRequest.create({ action: AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm: 1 }));
+      c.call(
+        0,
+        MaintenanceService.Alarm,
+        AlarmRequest.create({ action: AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm: 1 }),
+      );
     expect(alarms(c)).toHaveLength(0);
     c.kill(0);
     c.start(0);

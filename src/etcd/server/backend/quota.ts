@@ -7,7 +7,14 @@
 
 import { quotaOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, type PutRequest, type RequestOp, type TxnRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  AlarmRequest,
+  AlarmRequest_AlarmAction,
+  AlarmType,
+  type PutRequest,
+  type RequestOp,
+  type TxnRequest,
+} from '#etcd/api/gen/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
@@ -25,13 +32,15 @@ const costOfTxn = (r: TxnRequest, countsNested: boolean): number => {
     if (request?.type === 'requestPut') return costOfPut(request.value);
     return request?.type === 'requestTxn' && countsNested ? costOfTxn(request.value, true) : 0;
   };
-  const costOfOps = (ops: readonly RequestOp[]): number => ops.reduce((sum, op) => sum + costOfOp(op), 0);
+  const costOfOps = (ops: readonly RequestOp[]): number =>
+    ops.reduce((sum, op) => sum + costOfOp(op), 0);
   return Math.max(costOfOps(r.success), costOfOps(r.failure));
 };
 
 function costOf(server: ServerState, body: RequestBody): number {
   if (body.put !== undefined) return costOfPut(body.put);
-  if (body.txn !== undefined) return costOfTxn(body.txn, versionRules(server.config).countsNestedPuts);
+  if (body.txn !== undefined)
+    return costOfTxn(body.txn, versionRules(server.config).countsNestedPuts);
   return body.leaseGrant === undefined ? 0 : LEASE_COST_BYTES;
 }
 
@@ -50,7 +59,10 @@ export function refuseOverQuota(server: ServerState, call: OpenCall, body: Reque
 
 /** A write that was applied took more than there was: the first member to see it raises the alarm. */
 export function onAppliedOverQuota(server: ServerState, waiter: Waiter, cause: EventId): void {
-  const fields = { 'quota-size-bytes': quotaOf(server.config), 'in-use-size-bytes': dbSizeOf(server).total };
+  const fields = {
+    'quota-size-bytes': quotaOf(server.config),
+    'in-use-size-bytes': dbSizeOf(server).total,
+  };
   raiseNoSpace(server, waiter, server.out.log('quota-exceeded', fields, cause));
 }
 
@@ -61,7 +73,13 @@ export function onAppliedOverQuota(server: ServerState, waiter: Waiter, cause: E
 const raiseNoSpace = (server: ServerState, waiter: Waiter, cause: EventId): void =>
   proposeOwn(
     server,
-    { alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID: server.self, alarm: AlarmType.NOSPACE }) },
+    {
+      alarm: AlarmRequest.create({
+        action: AlarmRequest_AlarmAction.ACTIVATE,
+        memberID: server.self,
+        alarm: AlarmType.NOSPACE,
+      }),
+    },
     cause,
     waiter,
   );

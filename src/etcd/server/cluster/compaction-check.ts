@@ -18,18 +18,23 @@ export const hasCompactionCheck = ({ config }: Pick<ServerState, 'config'>): boo
   settingsOf(config).compactHashCheck && versionRules(config).hasNewMethods;
 
 export function beginCompactionCheck(server: ServerState): void {
-  server.out.log('compact-check-starting', { 'local-member-id': formatId(server.self), timeout: goDuration(requestTimeoutMicros(server)) });
+  server.out.log('compact-check-starting', {
+    'local-member-id': formatId(server.self),
+    timeout: goDuration(requestTimeoutMicros(server)),
+  });
   checkNext(server, Infinity);
 }
 
-const unchecked = ({ checks }: ServerState): CorruptionHashes => checks.hashes.filter(({ revision }) => revision > checks.checked);
+const unchecked = ({ checks }: ServerState): CorruptionHashes =>
+  checks.hashes.filter(({ revision }) => revision > checks.checked);
 type CorruptionHashes = ServerState['checks']['hashes'];
 
 /** Goes on with the newest hash that is older than a revision. */
 function checkNext(server: ServerState, before: number): void {
   const hashes = unchecked(server);
   const next = hashes.findLast(({ revision }) => revision < before);
-  if (next === undefined || server.machine.cluster.list().length === 1) finish(server, hashes.length);
+  if (next === undefined || server.machine.cluster.list().length === 1)
+    finish(server, hashes.length);
   else askPeers(server, 'compaction', next, server.out.cause);
 }
 
@@ -39,10 +44,16 @@ const finish = (server: ServerState, count: number): void =>
 /**
  * An alarm for each member whose hash is not the majority's, the leader too; without a majority one that names nobody.
  */
-function raiseForMinority(server: ServerState, own: CheckRound['own'], answers: CheckRound['answers']): void {
+function raiseForMinority(
+  server: ServerState,
+  own: CheckRound['own'],
+  answers: CheckRound['answers'],
+): void {
   const holders = new Map<number, readonly NodeId[]>([[own.hash, [server.self]]]);
   for (const { from, hash } of answers) holders.set(hash, [...(holders.get(hash) ?? []), from]);
-  const minorities = [...holders].filter(([, ids]) => ids.length <= server.machine.cluster.size / 2);
+  const minorities = [...holders].filter(
+    ([, ids]) => ids.length <= server.machine.cluster.size / 2,
+  );
   const hasMajority = minorities.length < holders.size;
   const leader = {
     'leader-id': formatId(server.self),
@@ -50,7 +61,8 @@ function raiseForMinority(server: ServerState, own: CheckRound['own'], answers: 
     'leader-compact-revision': own.compactRevision,
     'leader-hash': own.hash,
   };
-  if (!hasMajority) raiseCorrupt(server, NO_NODE, server.out.log('compact-mismatch-unknown', leader));
+  if (!hasMajority)
+    raiseCorrupt(server, NO_NODE, server.out.log('compact-mismatch-unknown', leader));
   for (const [hash, ids] of minorities) {
     const event = server.out.log('compact-mismatch', {
       ...leader,
@@ -65,8 +77,13 @@ function raiseForMinority(server: ServerState, own: CheckRound['own'], answers: 
 /** Judges what the peers answered. */
 export function judgeCompaction(server: ServerState, { own, answers }: CheckRound): void {
   const { revision } = own;
-  const compared = answers.filter(({ outcome, compactRevision }) => outcome === 'hash' && compactRevision === own.compactRevision);
-  if (versionRules(server.config).judgesHashesByMajority && compared.some(({ hash }) => hash !== own.hash))
+  const compared = answers.filter(
+    ({ outcome, compactRevision }) => outcome === 'hash' && compactRevision === own.compactRevision,
+  );
+  if (
+    versionRules(server.config).judgesHashesByMajority &&
+    compared.some(({ hash }) => hash !== own.hash)
+  )
     return raiseForMinority(server, own, compared);
   let same = 0;
   for (const { from, hash, compactRevision } of compared) {
@@ -86,7 +103,11 @@ export function judgeCompaction(server: ServerState, { own, answers }: CheckRoun
   }
   const peers = server.machine.cluster.list().length - 1;
   if (same < peers) {
-    server.out.log('compact-check-skipped', { 'number-of-peers-checked': same, 'number-of-peers': peers, revision });
+    server.out.log('compact-check-skipped', {
+      'number-of-peers-checked': same,
+      'number-of-peers': peers,
+      revision,
+    });
     return checkNext(server, revision);
   }
   server.out.log('compact-check-passed', { 'number-of-peers-checked': same, revision });

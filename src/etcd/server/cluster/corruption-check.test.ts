@@ -14,7 +14,9 @@ const INITIAL = { settings: { initialCorruptCheck: true } };
 const lines = (c: TestCluster, message: string): readonly Serializable[] =>
   c.trace
     .flatMap((block) => decodeTrace(block))
-    .flatMap((event) => (event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : []));
+    .flatMap((event) =>
+      event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : [],
+    );
 
 /** Restarts a member with other settings than the rest. */
 function restart(c: TestCluster, i: number, config: Partial<MemberConfig>): void {
@@ -33,7 +35,8 @@ function boot(config: Partial<MemberConfig>) {
 
 /** Writes of different keys that are committed together. */
 function burst(c: TestCluster, i: number): void {
-  for (const key of ['a', 'b', 'c', 'd']) c.open(i, KVService.Put, KVService.Put.request.create({ key: utf8(key), value: utf8(key) }));
+  for (const key of ['a', 'b', 'c', 'd'])
+    c.open(i, KVService.Put, KVService.Put.request.create({ key: utf8(key), value: utf8(key) }));
   c.run(SECOND);
 }
 
@@ -67,8 +70,12 @@ describe('the leader’s corruption check', () => {
       burst(c, leader); // it applies two of these in the wrong order
       c.run(15 * SECOND);
       expect(lines(c, 'same compact revision then hashes must match')).toHaveLength(1);
-      expect(alarms(c)).toEqual([[profile === '3.5' ? 0n : c.slots[follower]?.id, AlarmType.CORRUPT]]);
-      expect(c.call(leader, KVService.Put, { key: utf8('k') }).message).toBe('etcdserver: corrupt cluster');
+      expect(alarms(c)).toEqual([
+        [profile === '3.5' ? 0n : c.slots[follower]?.id, AlarmType.CORRUPT],
+      ]);
+      expect(c.call(leader, KVService.Put, { key: utf8('k') }).message).toBe(
+        'etcdserver: corrupt cluster',
+      );
     },
   );
 
@@ -76,7 +83,9 @@ describe('the leader’s corruption check', () => {
     const { c, leader, follower } = boot(PERIODIC);
     burst(c, leader);
     c.isCut = (from, to) => from !== to && (from === leader || to === leader);
-    c.until(() => c.status(follower).role === 'leader' || c.status((leader + 2) % 3).role === 'leader');
+    c.until(
+      () => c.status(follower).role === 'leader' || c.status((leader + 2) % 3).role === 'leader',
+    );
     burst(c, c.leader);
     c.run(20 * SECOND);
     c.isCut = () => false;
@@ -97,10 +106,14 @@ describe('the check of what compactions found', () => {
     const { c, leader } = boot(COMPACTIONS);
     compacted(c, leader);
     expect(lines(c, 'successfully checked hash on follower')).toHaveLength(2);
-    expect(lines(c, 'successfully checked hash on whole cluster')).toEqual([{ 'number-of-peers-checked': 2, revision: 5 }]);
+    expect(lines(c, 'successfully checked hash on whole cluster')).toEqual([
+      { 'number-of-peers-checked': 2, revision: 5 },
+    ]);
     c.run(10 * SECOND);
     expect(lines(c, 'successfully checked hash on whole cluster')).toHaveLength(1);
-    expect(lines(c, 'finished compaction hash check').at(-1)).toEqual({ 'number-of-hashes-checked': 0 });
+    expect(lines(c, 'finished compaction hash check').at(-1)).toEqual({
+      'number-of-hashes-checked': 0,
+    });
     expect(alarms(c)).toEqual([]);
   });
 
@@ -109,31 +122,42 @@ describe('the check of what compactions found', () => {
     c.kill(follower);
     compacted(c, leader);
     c.run(10 * SECOND);
-    expect(lines(c, 'skipped revision in compaction hash check; was not able to check all peers')).toContainEqual({
+    expect(
+      lines(c, 'skipped revision in compaction hash check; was not able to check all peers'),
+    ).toContainEqual({
       'number-of-peers-checked': 1,
       'number-of-peers': 2,
       revision: 5,
     });
   });
 
-  it.each([true, false])('of 3.6 names whom a majority contradicts, and nobody without one (majority: %s)', (hasMajority) => {
-    const { c, leader, follower } = boot({ ...COMPACTIONS, profile: '3.6' });
-    restart(c, follower, { broken: ['swap-applies'] });
-    c.run(SECOND);
-    burst(c, leader);
-    if (!hasMajority) c.kill((leader + 2) % 3);
-    compacted(c, leader);
-    c.run(10 * SECOND);
-    expect(lines(c, 'Detected compaction hash mismatch')[0]).toMatchObject({ 'leader-revision': 5, 'quorum-exist': hasMajority });
-    expect(alarms(c)).toEqual([[hasMajority ? c.slots[follower]?.id : 0n, AlarmType.CORRUPT]]);
-  });
+  it.each([true, false])(
+    'of 3.6 names whom a majority contradicts, and nobody without one (majority: %s)',
+    (hasMajority) => {
+      const { c, leader, follower } = boot({ ...COMPACTIONS, profile: '3.6' });
+      restart(c, follower, { broken: ['swap-applies'] });
+      c.run(SECOND);
+      burst(c, leader);
+      if (!hasMajority) c.kill((leader + 2) % 3);
+      compacted(c, leader);
+      c.run(10 * SECOND);
+      expect(lines(c, 'Detected compaction hash mismatch')[0]).toMatchObject({
+        'leader-revision': 5,
+        'quorum-exist': hasMajority,
+      });
+      expect(alarms(c)).toEqual([[hasMajority ? c.slots[follower]?.id : 0n, AlarmType.CORRUPT]]);
+    },
+  );
 
   it('raises CORRUPT where one differs', () => {
     const { c, leader, follower } = boot(COMPACTIONS);
     restart(c, follower, { broken: ['swap-applies'] });
     c.run(SECOND);
     compacted(c, leader);
-    expect(lines(c, 'failed compaction hash check')[0]).toMatchObject({ revision: 5, 'leader-compact-revision': -1 });
+    expect(lines(c, 'failed compaction hash check')[0]).toMatchObject({
+      revision: 5,
+      'leader-compact-revision': -1,
+    });
     expect(alarms(c)).toEqual([[0n, AlarmType.CORRUPT]]);
   });
 });
@@ -161,7 +185,10 @@ describe('the corruption check before the start', () => {
     restart(c, other, {}); // it differs from the follower, and cannot tell who is wrong
     c.run(5 * SECOND);
     const id = c.slots[other]?.id.toString(16);
-    expect(c.slots[other]?.halt).toMatchObject({ type: 'start', message: `${id} found data inconsistency with peers` });
+    expect(c.slots[other]?.halt).toMatchObject({
+      type: 'start',
+      message: `${id} found data inconsistency with peers`,
+    });
     expect(lines(c, 'found different hash values from remote peer')).toHaveLength(1);
     expect(lines(c, 'checkInitialHashKV failed')).toHaveLength(1);
     expect(alarms(c)).toEqual([]);

@@ -13,22 +13,41 @@ import { simTime, type EventId, type NodeId } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { askPeers, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
 import { type CheckMessage, sendCheck } from '#etcd/server/cluster/corruption-message.ts';
-import { type CheckAnswer, type CheckRound, CorruptionChecks } from '#etcd/server/state/corruption.ts';
+import {
+  type CheckAnswer,
+  type CheckRound,
+  CorruptionChecks,
+} from '#etcd/server/state/corruption.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { beginCompactionCheck, hasCompactionCheck, judgeCompaction } from '#etcd/server/cluster/compaction-check.ts';
-import { isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  beginCompactionCheck,
+  hasCompactionCheck,
+  judgeCompaction,
+} from '#etcd/server/cluster/compaction-check.ts';
+import {
+  isLeader,
+  requestTimeoutMicros,
+  type ServerState,
+} from '#etcd/server/state/server-state.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /**
  * What a new member's checks are.
  * @param isKnown whether it was started before: one that is new has nothing to compare
  */
-export function freshChecks(server: Pick<ServerState, 'config' | 'out'>, isKnown: boolean): CorruptionChecks {
+export function freshChecks(
+  server: Pick<ServerState, 'config' | 'out'>,
+  isKnown: boolean,
+): CorruptionChecks {
   const { initialCorruptCheck, corruptCheckMicros } = settingsOf(server.config);
   const checks = new CorruptionChecks();
   checks.isInitialDue = isKnown && initialCorruptCheck;
   checks.at = simTime(corruptCheckMicros > 0 ? server.out.now + corruptCheckMicros : 0);
-  checks.compactAt = simTime(hasCompactionCheck(server) ? server.out.now + settingsOf(server.config).compactHashCheckMicros : 0);
+  checks.compactAt = simTime(
+    hasCompactionCheck(server)
+      ? server.out.now + settingsOf(server.config).compactHashCheckMicros
+      : 0,
+  );
   return checks;
 }
 
@@ -41,11 +60,18 @@ export function beginInitialCheck(server: ServerState): void {
   if (server.checks.isInitialDue) {
     server.checks.isInitialDue = false;
     const timeout = goDuration(requestTimeoutMicros(server));
-    begin(server, 'initial', server.out.log('check-starting', { 'local-member-id': formatId(server.self), timeout }));
+    begin(
+      server,
+      'initial',
+      server.out.log('check-starting', { 'local-member-id': formatId(server.self), timeout }),
+    );
     concludeCheck(server);
   }
   if (corruptCheckMicros > 0)
-    server.out.log('check-enabled', { 'local-member-id': formatId(server.self), interval: goDuration(corruptCheckMicros) });
+    server.out.log('check-enabled', {
+      'local-member-id': formatId(server.self),
+      interval: goDuration(corruptCheckMicros),
+    });
 }
 
 /** Begins the leader's check when it is time, and gives up waiting for answers. */
@@ -79,29 +105,46 @@ export function onCheckMessage(server: ServerState, message: CheckMessage, cause
       sendCheck(
         server,
         message.from,
-        { type: 'answer', from: server.self, since: message.since, ...answerOf(server, message.revision) },
+        {
+          type: 'answer',
+          from: server.self,
+          since: message.since,
+          ...answerOf(server, message.revision),
+        },
         cause,
       );
     return;
   }
   const { round } = server.checks;
   if (round?.since !== message.since || !round.waitsFor.includes(message.from)) return;
-  server.checks.round = { ...round, waitsFor: round.waitsFor.filter((id) => id !== message.from), answers: [...round.answers, message] };
+  server.checks.round = {
+    ...round,
+    waitsFor: round.waitsFor.filter((id) => id !== message.from),
+    answers: [...round.answers, message],
+  };
 }
 
 /** A peer cannot be reached: nobody waits for it. */
 export function onSilentPeer({ checks }: ServerState, peer: NodeId): void {
-  if (checks.round !== undefined) checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
+  if (checks.round !== undefined)
+    checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
 }
 
 function answerOf(server: ServerState, at: number): Omit<CheckAnswer, 'type' | 'from' | 'since'> {
   const { kv, appliedIndex: applied } = server.machine;
   const stored = server.checks.hashes.findLast((one) => one.revision === at);
   if (stored !== undefined)
-    return { outcome: 'hash', hash: stored.hash, revision: kv.currentRevision, compactRevision: stored.compactRevision, applied };
+    return {
+      outcome: 'hash',
+      hash: stored.hash,
+      revision: kv.currentRevision,
+      compactRevision: stored.compactRevision,
+      applied,
+    };
   const result = kv.hashKv(at);
   const where = { revision: kv.currentRevision, compactRevision: kv.compactRevision, applied };
-  if (result.type !== 'hash') return { outcome: at > kv.currentRevision ? 'future' : 'compacted', hash: 0, ...where };
+  if (result.type !== 'hash')
+    return { outcome: at > kv.currentRevision ? 'future' : 'compacted', hash: 0, ...where };
   return { outcome: kv.isCompacting ? 'unsettled' : 'hash', hash: result.hash, ...where };
 }
 
@@ -129,7 +172,8 @@ export function concludeCheck(server: ServerState): void {
   if (server.machine.appliedIndex < needed && !isLate) return;
   server.checks.round = undefined;
   server.checks.at = simTime(server.out.now + settingsOf(server.config).corruptCheckMicros);
-  if (server.machine.appliedIndex < needed) server.out.log('check-failed', { error: ERRORS.Timeout.message });
+  if (server.machine.appliedIndex < needed)
+    server.out.log('check-failed', { error: ERRORS.Timeout.message });
   else judgePeers(server, round);
 }
 
@@ -147,10 +191,13 @@ function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
       'remote-peer-compact-revision': compactRevision,
       'remote-peer-hash': hash,
     };
-    if (outcome === 'future') server.out.log('check-slow-peer', { ...fields, error: ERRORS.FutureRev.message });
-    else if (outcome === 'compacted') server.out.log('check-behind', { ...fields, error: ERRORS.Compacted.message });
+    if (outcome === 'future')
+      server.out.log('check-slow-peer', { ...fields, error: ERRORS.FutureRev.message });
+    else if (outcome === 'compacted')
+      server.out.log('check-behind', { ...fields, error: ERRORS.Compacted.message });
     else if (hash === own.hash) continue;
-    else if (compactRevision !== own.compactRevision) server.out.log('check-other-compaction', fields);
+    else if (compactRevision !== own.compactRevision)
+      server.out.log('check-other-compaction', fields);
     else if (outcome === 'hash' && !server.machine.kv.isCompacting) {
       server.out.log('check-other-hash', fields);
       mismatches++;
@@ -161,7 +208,8 @@ function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
     return;
   }
   const message = `${formatId(server.self)} found data inconsistency with peers`;
-  for (const line of ['check-start-failed', 'failed-to-start', 'start-failed'] as const) server.out.log(line, { error: message });
+  for (const line of ['check-start-failed', 'failed-to-start', 'start-failed'] as const)
+    server.out.log(line, { error: message });
   server.halt = { type: 'start', message, event: server.out.cause };
 }
 
@@ -193,7 +241,11 @@ function judgePeers(server: ServerState, { own, answers }: CheckRound): void {
     if (revision > now.currentRevision)
       suspects.push({
         id: from,
-        event: server.out.log('check-revision', { 'leader-revision': now.currentRevision, 'follower-revision': revision, ...who }),
+        event: server.out.log('check-revision', {
+          'leader-revision': now.currentRevision,
+          'follower-revision': revision,
+          ...who,
+        }),
       });
     if (compactRevision > now.compactRevision)
       suspects.push({

@@ -41,11 +41,24 @@ export function decodeCheck(bytes: Bytes): CheckMessage {
   const head = { from, since: simTime(r.varint()), revision: r.varint() };
   if (type === 'question') return { type, ...head };
   const outcome = OUTCOMES[r.u8()];
-  if (type === undefined || outcome === undefined) throw new DecodeError('unknown message of the corruption check');
-  return { type, ...head, outcome, hash: r.varint(), compactRevision: r.varint() - 1, applied: r.varint() };
+  if (type === undefined || outcome === undefined)
+    throw new DecodeError('unknown message of the corruption check');
+  return {
+    type,
+    ...head,
+    outcome,
+    hash: r.varint(),
+    compactRevision: r.varint() - 1,
+    applied: r.varint(),
+  };
 }
 
-export function sendCheck(server: ServerState, to: NodeId, message: CheckMessage, cause: EventId): void {
+export function sendCheck(
+  server: ServerState,
+  to: NodeId,
+  message: CheckMessage,
+  cause: EventId,
+): void {
   const bytes = encode(message);
   const kind = message.type === 'question' ? 'HashQuestion' : 'HashAnswer';
   const none = { logTerm: 0, index: 0, entries: 0, commit: 0 };

@@ -12,7 +12,12 @@ const peersOf = (server: ServerState): readonly NodeId[] =>
   server.machine.cluster.list().flatMap(({ id }) => (id === server.self ? [] : [id]));
 
 /** Begins a round: the hash of every peer at this member's revision is wanted. */
-export function askPeers(server: ServerState, kind: CheckRound['kind'], own: CheckRound['own'], cause: EventId): void {
+export function askPeers(
+  server: ServerState,
+  kind: CheckRound['kind'],
+  own: CheckRound['own'],
+  cause: EventId,
+): void {
   const peers = peersOf(server);
   const { now } = server.out;
   server.checks.round = {
@@ -23,7 +28,13 @@ export function askPeers(server: ServerState, kind: CheckRound['kind'], own: Che
     waitsFor: peers,
     answers: [],
   };
-  for (const to of peers) sendCheck(server, to, { type: 'question', from: server.self, since: now, revision: own.revision }, cause);
+  for (const to of peers)
+    sendCheck(
+      server,
+      to,
+      { type: 'question', from: server.self, since: now, revision: own.revision },
+      cause,
+    );
 }
 
 /** The member that differs has to be found in the log where the alarm does not name it. */
@@ -31,7 +42,13 @@ export function raiseCorrupt(server: ServerState, id: NodeId, cause: EventId): v
   const memberID = versionRules(server.config).namesCorruptMember ? id : 0n;
   proposeOwn(
     server,
-    { alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm: AlarmType.CORRUPT }) },
+    {
+      alarm: AlarmRequest.create({
+        action: AlarmRequest_AlarmAction.ACTIVATE,
+        memberID,
+        alarm: AlarmType.CORRUPT,
+      }),
+    },
     cause,
   );
 }

@@ -18,7 +18,9 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** A version as `major.minor` or with a patch. */
-function parseVersion(text: string): { readonly major: number; readonly minor: number } | undefined {
+function parseVersion(
+  text: string,
+): { readonly major: number; readonly minor: number } | undefined {
   const match = /^(\d+)\.(\d+)(?:\.(\d+))?$/.exec(text);
   return match === null ? undefined : { major: Number(match[1]), minor: Number(match[2]) };
 }
@@ -32,11 +34,21 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
     if (!downgrades) return fail(server, call.id, ERRORS.NoInflightDowngrade, call.event);
     // Without one, 3.6 says so in its log alone.
     if (cluster.downgradeTo === undefined) return answerDowngrade(server, call.id, call.event);
-    return proposeCall(server, call.id, { downgradeInfoSet: { enabled: false, ver: '' } }, call.event);
+    return proposeCall(
+      server,
+      call.id,
+      { downgradeInfoSet: { enabled: false, ver: '' } },
+      call.event,
+    );
   }
   const isEnable = action === DowngradeRequest_DowngradeAction.ENABLE;
   if (action !== DowngradeRequest_DowngradeAction.VALIDATE && !isEnable)
-    return fail(server, call.id, { code: Code.Unknown, message: 'etcdserver: unknown method' }, call.event);
+    return fail(
+      server,
+      call.id,
+      { code: Code.Unknown, message: 'etcdserver: unknown method' },
+      call.event,
+    );
   const refusal = refuse(server, version);
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   if (isEnable && !downgrades) {
@@ -45,7 +57,12 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
   }
   if (isEnable) {
     const { major, minor } = parseVersion(version) ?? { major: 0, minor: 0 };
-    return proposeCall(server, call.id, { downgradeInfoSet: { enabled: true, ver: `${major}.${minor}.0` } }, call.event);
+    return proposeCall(
+      server,
+      call.id,
+      { downgradeInfoSet: { enabled: true, ver: `${major}.${minor}.0` } },
+      call.event,
+    );
   }
   answerDowngrade(server, call.id, call.event);
 }
@@ -57,7 +74,8 @@ function refuse(server: ServerState, version: string): ApiError | undefined {
   if (target === undefined) return ERRORS.WrongDowngradeVersionFormat;
   const current = cluster.version === undefined ? undefined : parseVersion(cluster.version);
   if (current === undefined) return ERRORS.ClusterVersionUnavailable;
-  if (target.major !== current.major || target.minor !== current.minor - 1) return ERRORS.InvalidDowngradeTargetVersion;
+  if (target.major !== current.major || target.minor !== current.minor - 1)
+    return ERRORS.InvalidDowngradeTargetVersion;
   return cluster.downgradeTo === undefined ? undefined : ERRORS.DowngradeInProcess;
 }
 

@@ -18,7 +18,12 @@ import { answerBare, fail } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  coreOf,
+  isLeader,
+  requestTimeoutMicros,
+  type ServerState,
+} from '#etcd/server/state/server-state.ts';
 
 /** Stands in the place of a call where the process waits to end. */
 const ENDING: CallId = { client: 0, call: 0 };
@@ -57,12 +62,22 @@ const logStart = (server: ServerState, target: NodeId, cause: EventId): EventId 
 /** The process is to end: at once, or when the leadership is handed over. Asked again, it does not wait any longer. */
 export function onTerminate(server: ServerState): void {
   const isEnding = server.transfers.some(({ call }) => call.client === ENDING.client);
-  const others = server.machine.cluster.list().flatMap(({ id, isLearner }) => (isLearner || id === server.self ? [] : [id]));
-  const target = isLeader(server) && !isEnding ? server.peers.longestConnected(others, server.out.now) : undefined;
+  const others = server.machine.cluster
+    .list()
+    .flatMap(({ id, isLearner }) => (isLearner || id === server.self ? [] : [id]));
+  const target =
+    isLeader(server) && !isEnding
+      ? server.peers.longestConnected(others, server.out.now)
+      : undefined;
   if (target === undefined) return end(server, server.out.cause);
   logStart(server, target, server.out.cause);
   server.raft.transferLeader(target);
-  server.transfers.push({ call: ENDING, target, startedAt: server.out.now, lookAt: nextLook(server) });
+  server.transfers.push({
+    call: ENDING,
+    target,
+    startedAt: server.out.now,
+    lookAt: nextLook(server),
+  });
 }
 
 const end = (server: ServerState, event: EventId): void => {
@@ -77,7 +92,8 @@ export function onTransferTimers(server: ServerState, cause: EventId): void {
     if (transfer.lookAt > server.out.now) continue;
     if (transfer.call.client === ENDING.client) {
       if (isOver) end(server, logEnd(server, transfer, cause));
-      else if (server.out.now >= transfer.startedAt + requestTimeoutMicros(server)) end(server, cause);
+      else if (server.out.now >= transfer.startedAt + requestTimeoutMicros(server))
+        end(server, cause);
       else server.transfers[i] = { ...transfer, lookAt: nextLook(server) };
       continue;
     }
@@ -89,11 +105,18 @@ export function onTransferTimers(server: ServerState, cause: EventId): void {
 
 /** When the first transfer is to be looked at; undefined if there is none. */
 export const nextTransferTimer = (server: ServerState): SimTime | undefined =>
-  server.transfers.length === 0 ? undefined : simTime(Math.min(...server.transfers.map(({ lookAt }) => lookAt)));
+  server.transfers.length === 0
+    ? undefined
+    : simTime(Math.min(...server.transfers.map(({ lookAt }) => lookAt)));
 
-const nextLook = (server: ServerState): SimTime => simTime(server.out.now + server.config.heartbeatMicros);
+const nextLook = (server: ServerState): SimTime =>
+  simTime(server.out.now + server.config.heartbeatMicros);
 
-function logEnd(server: ServerState, { target, startedAt }: LeaderTransfer, cause: EventId): EventId {
+function logEnd(
+  server: ServerState,
+  { target, startedAt }: LeaderTransfer,
+  cause: EventId,
+): EventId {
   const fields = {
     'local-member-id': formatId(server.self),
     'old-leader-member-id': formatId(server.self),
@@ -106,15 +129,29 @@ function logEnd(server: ServerState, { target, startedAt }: LeaderTransfer, caus
 function finish(server: ServerState, transfer: LeaderTransfer, cause: EventId): void {
   const { call } = transfer;
   if (server.calls.get(call) === undefined) return;
-  answerBare(server, call, MaintenanceService.MoveLeader, { header: undefined }, logEnd(server, transfer, cause));
+  answerBare(
+    server,
+    call,
+    MaintenanceService.MoveLeader,
+    { header: undefined },
+    logEnd(server, transfer, cause),
+  );
 }
 
-export function writeTransfer(w: Writer, { call, target, startedAt, lookAt }: LeaderTransfer): void {
+export function writeTransfer(
+  w: Writer,
+  { call, target, startedAt, lookAt }: LeaderTransfer,
+): void {
   w.varint(call.client).varint(call.call).u64(target).varint(startedAt).varint(lookAt);
 }
 
 /** @throws DecodeError */
 export function readTransfer(r: Reader): LeaderTransfer {
   const call = { client: r.varint(), call: r.varint() };
-  return { call, target: nodeId(r.u64()), startedAt: simTime(r.varint()), lookAt: simTime(r.varint()) };
+  return {
+    call,
+    target: nodeId(r.u64()),
+    startedAt: simTime(r.varint()),
+    lookAt: simTime(r.varint()),
+  };
 }

@@ -38,7 +38,8 @@ export function onFirstEntryOfTerm(server: ServerState, cause: EventId, leads: b
   askAgain(server);
   if (!leads) return;
   // With the rule broken, leases count from this member's own start.
-  if (isRuleDisabled(server.config, 'lease-clock')) server.machine.lessor.promote(server.info.now, 0);
+  if (isRuleDisabled(server.config, 'lease-clock'))
+    server.machine.lessor.promote(server.info.now, 0);
   else server.machine.lessor.promote(server.out.now, server.config.electionMicros);
   server.loop.leaseCheckAt = simTime(server.out.now + LEASE_CHECK_MICROS);
   server.loop.memberVersions = [];
@@ -49,7 +50,15 @@ export function onFirstEntryOfTerm(server: ServerState, cause: EventId, leads: b
 function logLeader(server: ServerState, before: NodeId, now: NodeId, cause: EventId): void {
   const self = `raft.node: ${formatId(server.self)}`;
   const at = `at term ${coreOf(server).term}`;
-  if (before === NO_NODE) server.out.log('leader-elected', {}, cause, `${self} elected leader ${formatId(now)} ${at}`);
-  else if (now === NO_NODE) server.out.log('leader-lost', {}, cause, `${self} lost leader ${formatId(before)} ${at}`);
-  else server.out.log('leader-changed', {}, cause, `${self} changed leader from ${formatId(before)} to ${formatId(now)} ${at}`);
+  if (before === NO_NODE)
+    server.out.log('leader-elected', {}, cause, `${self} elected leader ${formatId(now)} ${at}`);
+  else if (now === NO_NODE)
+    server.out.log('leader-lost', {}, cause, `${self} lost leader ${formatId(before)} ${at}`);
+  else
+    server.out.log(
+      'leader-changed',
+      {},
+      cause,
+      `${self} changed leader from ${formatId(before)} to ${formatId(now)} ${at}`,
+    );
 }

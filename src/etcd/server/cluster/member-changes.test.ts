@@ -18,7 +18,9 @@ describe('changes of the membership', () => {
     expect(added.response?.member?.name).toBe('');
     const again = add(c, 0, 'http://127.0.0.1:9002');
     expect(again.message).toBe(ERRORS.UnhealthyCluster.message);
-    const removed = c.call(0, ClusterService.MemberRemove, { ID: added.response?.member?.ID ?? 0n });
+    const removed = c.call(0, ClusterService.MemberRemove, {
+      ID: added.response?.member?.ID ?? 0n,
+    });
     expect(removed.response?.members).toHaveLength(3);
   });
 
@@ -39,25 +41,36 @@ describe('changes of the membership', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     const ID = add(c, 0, 'http://127.0.0.1:9001', true).response?.member?.ID ?? 0n;
     expect(add(c, 0, 'http://127.0.0.1:9002', true).message).toBe(ERRORS.TooManyLearners.message);
-    expect(c.call(0, ClusterService.MemberPromote, { ID }).message).toBe(ERRORS.MemberLearnerNotReady.message);
-    expect(c.call(0, ClusterService.MemberPromote, { ID: c.status(0).id }).message).toBe(ERRORS.MemberNotLearner.message);
-    expect(c.call(0, ClusterService.MemberUpdate, { ID: 5n, peerURLs: ['http://127.0.0.1:1'] }).message).toBe(
+    expect(c.call(0, ClusterService.MemberPromote, { ID }).message).toBe(
+      ERRORS.MemberLearnerNotReady.message,
+    );
+    expect(c.call(0, ClusterService.MemberPromote, { ID: c.status(0).id }).message).toBe(
+      ERRORS.MemberNotLearner.message,
+    );
+    expect(
+      c.call(0, ClusterService.MemberUpdate, { ID: 5n, peerURLs: ['http://127.0.0.1:1'] }).message,
+    ).toBe(ERRORS.MemberNotFound.message);
+    expect(c.call(0, ClusterService.MemberRemove, { ID }).code).toBe(0);
+    expect(c.call(0, ClusterService.MemberRemove, { ID }).message).toBe(
       ERRORS.MemberNotFound.message,
     );
-    expect(c.call(0, ClusterService.MemberRemove, { ID }).code).toBe(0);
-    expect(c.call(0, ClusterService.MemberRemove, { ID }).message).toBe(ERRORS.MemberNotFound.message);
   });
 
   it('have the peer URLs that etcd 3.5.16 takes', () => {
     for (const url of ['nonsense', 'a:1', 'http://a b:1', 'http://a:1/', 'http://a'])
-      expect(add(new TestCluster({ nodes: 1 }).boot(), 0, url).message, url).toBe(ERRORS.MemberBadURLs.message);
+      expect(add(new TestCluster({ nodes: 1 }).boot(), 0, url).message, url).toBe(
+        ERRORS.MemberBadURLs.message,
+      );
     for (const [url, kept] of [
       ['HTTP://a:1', 'http://a:1'],
       ['http://a:', 'http://a:'],
       [' http://a:1 ', 'http://a:1'],
       ['unix://a:1', 'unix://a:1'],
     ] as const)
-      expect(add(new TestCluster({ nodes: 1 }).boot(), 0, url).response?.member?.peerURLs, url).toEqual([kept]);
+      expect(
+        add(new TestCluster({ nodes: 1 }).boot(), 0, url).response?.member?.peerURLs,
+        url,
+      ).toEqual([kept]);
   });
 });
 
@@ -70,7 +83,9 @@ describe('moving the leadership', () => {
     expect(c.call(leader, MaintenanceService.MoveLeader, { targetID }).code).toBe(0);
     expect(c.status(leader).lead).toBe(targetID);
     expect(c.call(other, MaintenanceService.MoveLeader, { targetID }).code).toBe(0);
-    expect(c.call(leader, MaintenanceService.MoveLeader, { targetID }).message).toBe(ERRORS.NotLeader.message);
+    expect(c.call(leader, MaintenanceService.MoveLeader, { targetID }).message).toBe(
+      ERRORS.NotLeader.message,
+    );
   });
 
   it('is seen at the next look, a tick interval after the call or a multiple of it', () => {
@@ -84,7 +99,10 @@ describe('moving the leadership', () => {
     expect(c.calls.get(`${call.client}/${call.call}`)?.end).toBeUndefined();
     c.swap(leader);
     c.run(200 * MS);
-    expect(c.calls.get(`${call.client}/${call.call}`)).toMatchObject({ end: { code: 0 }, endedAt: asked + 100 * MS });
+    expect(c.calls.get(`${call.client}/${call.call}`)).toMatchObject({
+      end: { code: 0 },
+      endedAt: asked + 100 * MS,
+    });
   });
 
   it('waits as long as its client does for a member that cannot take over', () => {
@@ -92,7 +110,9 @@ describe('moving the leadership', () => {
     const { leader } = c;
     const target = (leader + 1) % 3;
     c.kill(target);
-    const call = c.open(leader, MaintenanceService.MoveLeader, { targetID: c.slots[target]?.id ?? 0n });
+    const call = c.open(leader, MaintenanceService.MoveLeader, {
+      targetID: c.slots[target]?.id ?? 0n,
+    });
     c.run(20_000 * MS);
     expect(c.leader).toBe(leader);
     expect(c.calls.get(`${call.client}/${call.call}`)?.end).toBeUndefined();
@@ -105,10 +125,18 @@ describe('a removed member', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     c.run(6000 * MS);
     const follower = (c.leader + 1) % 3;
-    expect(c.call(c.leader, ClusterService.MemberRemove, { ID: c.status(follower).id }).code).toBe(0);
+    expect(c.call(c.leader, ClusterService.MemberRemove, { ID: c.status(follower).id }).code).toBe(
+      0,
+    );
     c.run(2000 * MS);
-    expect(c.slots[follower]?.halt).toMatchObject({ type: 'removed', message: 'the member has been permanently removed from the cluster' });
-    expect(logTexts(c).slice(-2)).toEqual(['server error', 'data-dir used by this member must be removed']);
+    expect(c.slots[follower]?.halt).toMatchObject({
+      type: 'removed',
+      message: 'the member has been permanently removed from the cluster',
+    });
+    expect(logTexts(c).slice(-2)).toEqual([
+      'server error',
+      'data-dir used by this member must be removed',
+    ]);
   });
 
   it('that was down meanwhile is told so by whoever hears from it', () => {
@@ -148,4 +176,6 @@ describe('--strict-reconfig-check=false', () => {
 });
 
 const logTexts = (c: TestCluster): readonly string[] =>
-  c.trace.flatMap((block) => decodeTrace(block).flatMap((event) => (event.type === 'log' ? [event.message] : [])));
+  c.trace.flatMap((block) =>
+    decodeTrace(block).flatMap((event) => (event.type === 'log' ? [event.message] : [])),
+  );

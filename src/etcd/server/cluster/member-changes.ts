@@ -9,7 +9,10 @@ import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { parseUrls } from '#base/text/member-urls.ts';
 import { NO_NODE, nodeId, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { encodeConfChange, type ConfChangeSingle } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  encodeConfChange,
+  type ConfChangeSingle,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import { progressOf } from '#etcd/raft/status.ts';
 import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
 import { refuseOperator } from '#etcd/server/auth/permissions.ts';
@@ -19,7 +22,12 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 import { decodeMember, encodeMember, type ClusterMember } from '#etcd/server/state/membership.ts';
-import { coreOf, isLeader, knownDatabase, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  coreOf,
+  isLeader,
+  knownDatabase,
+  type ServerState,
+} from '#etcd/server/state/server-state.ts';
 import { answerPromotion, forwardPromotion } from '#etcd/server/cluster/promotion.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
@@ -33,7 +41,8 @@ const HEALTH_MICROS = 5_000_000;
 /** A learner may be promoted when it has this share of what the leader has. */
 const READY_SHARE = 0.9;
 
-const voters = (server: ServerState): readonly ClusterMember[] => server.machine.cluster.list().filter((member) => !member.isLearner);
+const voters = (server: ServerState): readonly ClusterMember[] =>
+  server.machine.cluster.list().filter((member) => !member.isLearner);
 const isStarted = ({ name }: ClusterMember): boolean => name !== '';
 
 /**
@@ -51,19 +60,27 @@ function connectedVoters(server: ServerState): number {
   const since = simTime(Math.max(0, now - HEALTH_MICROS));
   return voters(server)
     .filter(isStarted)
-    .filter(({ id }) => id === server.self || server.peers.isConnectedSince(witnessOf(server, id), since, now)).length;
+    .filter(
+      ({ id }) =>
+        id === server.self || server.peers.isConnectedSince(witnessOf(server, id), since, now),
+    ).length;
 }
 
 /** Checks that `--strict-reconfig-check=false` switches off. */
-const strictly = (server: ServerState, check: () => Refusal): Refusal => (server.config.strictReconfigCheck ? check() : undefined);
+const strictly = (server: ServerState, check: () => Refusal): Refusal =>
+  server.config.strictReconfigCheck ? check() : undefined;
 
 function refuseAdd(server: ServerState, isLearner: boolean): Refusal {
   const present = voters(server);
   const started = present.filter(isStarted).length;
   const size = present.length + 1;
   const isFirstGrowth = started === 1 && size === 2;
-  if (!isLearner && !isFirstGrowth && started < Math.floor(size / 2) + 1) return ERRORS.MemberNotEnoughStarted;
-  const needed = versionRules(server.config).addsByQuorum && present.length > 1 ? Math.floor(size / 2) + 1 : present.length;
+  if (!isLearner && !isFirstGrowth && started < Math.floor(size / 2) + 1)
+    return ERRORS.MemberNotEnoughStarted;
+  const needed =
+    versionRules(server.config).addsByQuorum && present.length > 1
+      ? Math.floor(size / 2) + 1
+      : present.length;
   return connectedVoters(server) >= needed ? undefined : ERRORS.UnhealthyCluster;
 }
 
@@ -76,11 +93,14 @@ export const isActive = (server: ServerState, id: NodeId): boolean =>
 function refuseRemove(server: ServerState, id: NodeId): Refusal {
   if (server.machine.cluster.get(id)?.isLearner === true) return undefined;
   const others = voters(server).filter((member) => member.id !== id);
-  if (others.filter(isStarted).length < Math.floor(others.length / 2) + 1) return ERRORS.MemberNotEnoughStarted;
+  if (others.filter(isStarted).length < Math.floor(others.length / 2) + 1)
+    return ERRORS.MemberNotEnoughStarted;
   // One that is down is no part of the active quorum.
   if (id !== server.self && !isActive(server, id)) return undefined;
   const left = connectedVoters(server) - 1;
-  return left < 1 + Math.floor((voters(server).length - 1) / 2) ? ERRORS.UnhealthyCluster : undefined;
+  return left < 1 + Math.floor((voters(server).length - 1) / 2)
+    ? ERRORS.UnhealthyCluster
+    : undefined;
 }
 
 function refusePromote(server: ServerState, id: NodeId): Refusal {
@@ -88,19 +108,31 @@ function refusePromote(server: ServerState, id: NodeId): Refusal {
   const progress = progressOf(coreOf(server));
   const learner = progress.get(id);
   const own = progress.get(server.self)?.match ?? 0;
-  if (learner === undefined && versionRules(server.config).findsLearnerFirst) return ERRORS.MemberNotFound;
+  if (learner === undefined && versionRules(server.config).findsLearnerFirst)
+    return ERRORS.MemberNotFound;
   if (learner !== undefined && learner.match < own * READY_SHARE) {
     if (versionRules(server.config).logsBootstrap)
-      server.out.log('learner-not-ready', { 'learner-ready-percent': learner.match / own, 'ready-percent-threshold': READY_SHARE });
+      server.out.log('learner-not-ready', {
+        'learner-ready-percent': learner.match / own,
+        'ready-percent-threshold': READY_SHARE,
+      });
     return ERRORS.MemberLearnerNotReady;
   }
   if (!server.config.strictReconfigCheck) return undefined;
   const present = voters(server);
   const started = present.filter(isStarted).length + 1;
-  return started < Math.floor((present.length + 1) / 2) + 1 ? ERRORS.MemberNotEnoughStarted : undefined;
+  return started < Math.floor((present.length + 1) / 2) + 1
+    ? ERRORS.MemberNotEnoughStarted
+    : undefined;
 }
 
-function proposeChange(server: ServerState, waiter: Waiter, change: ConfChangeSingle, context: Bytes, cause: EventId): void {
+function proposeChange(
+  server: ServerState,
+  waiter: Waiter,
+  change: ConfChangeSingle,
+  context: Bytes,
+  cause: EventId,
+): void {
   const id = server.ids.next();
   const data = encodeConfChange({ version: 1, id, change, context });
   register(server, { id, waiter, data, entry: 'EntryConfChange' }, cause);
@@ -127,27 +159,60 @@ const memberAdd: Handler = (server, call, body) => {
   const id = memberIdOf(peerUrls, '', seconds);
   const refusal = strictly(server, () => refuseAdd(server, isLearner));
   if (refusal !== undefined) {
-    const line = refusal === ERRORS.UnhealthyCluster ? 'member-add-rejected' : 'member-add-unhealthy';
+    const line =
+      refusal === ERRORS.UnhealthyCluster ? 'member-add-rejected' : 'member-add-unhealthy';
     const asked = `{ID:${formatId(id)} RaftAttributes:{PeerURLs:[${peerUrls.join(' ')}] IsLearner:${isLearner}} Attributes:{Name: ClientURLs:[]}}`;
-    const fields = { 'local-member-id': formatId(server.self), 'requested-member-add': asked, error: refusal.message };
-    const text = line === 'member-add-rejected' && versionRules(server.config).addsByQuorum ? NO_MAJORITY_TEXT : undefined;
+    const fields = {
+      'local-member-id': formatId(server.self),
+      'requested-member-add': asked,
+      error: refusal.message,
+    };
+    const text =
+      line === 'member-add-rejected' && versionRules(server.config).addsByQuorum
+        ? NO_MAJORITY_TEXT
+        : undefined;
     return fail(server, call.id, refusal, server.out.log(line, fields, call.event, text));
   }
   const context = encodeMember({ id, name: '', peerUrls, clientUrls: [], isLearner });
-  proposeChange(server, waiterOf(call), { type: isLearner ? 'add-learner-node' : 'add-node', nodeId: id }, context, call.event);
+  proposeChange(
+    server,
+    waiterOf(call),
+    { type: isLearner ? 'add-learner-node' : 'add-node', nodeId: id },
+    context,
+    call.event,
+  );
 };
 
 const memberRemove: Handler = (server, call, body) => {
   const id = nodeId(rpc.MemberRemoveRequest.decode(body).ID);
-  if (isRefused(server, call, refuseOperator(server, call) ?? strictly(server, () => refuseRemove(server, id)))) return;
-  proposeChange(server, waiterOf(call), { type: 'remove-node', nodeId: id }, EMPTY_BYTES, call.event);
+  if (
+    isRefused(
+      server,
+      call,
+      refuseOperator(server, call) ?? strictly(server, () => refuseRemove(server, id)),
+    )
+  )
+    return;
+  proposeChange(
+    server,
+    waiterOf(call),
+    { type: 'remove-node', nodeId: id },
+    EMPTY_BYTES,
+    call.event,
+  );
 };
 
 const memberUpdate: Handler = (server, call, body) => {
   const { ID, peerURLs } = rpc.MemberUpdateRequest.decode(body);
   if (isRefused(server, call, refuseOperator(server, call))) return;
   const id = nodeId(ID);
-  const context = encodeMember({ id, name: '', peerUrls: peerURLs, clientUrls: [], isLearner: false });
+  const context = encodeMember({
+    id,
+    name: '',
+    peerUrls: peerURLs,
+    clientUrls: [],
+    isLearner: false,
+  });
   proposeChange(server, waiterOf(call), { type: 'update-node', nodeId: id }, context, call.event);
 };
 
@@ -155,7 +220,8 @@ export const memberPromote: Handler = (server, call, body) => {
   const id = nodeId(rpc.MemberPromoteRequest.decode(body).ID);
   if (isRefused(server, call, refuseOperator(server, call))) return;
   if (!isLeader(server)) return forwardPromotion(server, call, id);
-  if (!isRefused(server, call, refusePromote(server, id))) promote(server, waiterOf(call), id, call.event);
+  if (!isRefused(server, call, refusePromote(server, id)))
+    promote(server, waiterOf(call), id, call.event);
 };
 
 /** Without a context: the member is known, and becomes a voter. */
@@ -163,7 +229,13 @@ const promote = (server: ServerState, waiter: Waiter, id: NodeId, cause: EventId
   proposeChange(server, waiter, { type: 'add-node', nodeId: id }, EMPTY_BYTES, cause);
 
 /** Another member asks for a promotion on behalf of a call of its own. */
-export function promoteFor(server: ServerState, from: NodeId, call: CallId, id: NodeId, cause: EventId): void {
+export function promoteFor(
+  server: ServerState,
+  from: NodeId,
+  call: CallId,
+  id: NodeId,
+  cause: EventId,
+): void {
   const refusal = refusePromote(server, id);
   if (refusal === undefined) promote(server, { type: 'peer', from, call }, id, cause);
   else answerPromotion(server, from, call, refusal, cause);
@@ -181,39 +253,64 @@ export const CLUSTER_HANDLERS: readonly (readonly [string, Handler])[] = [
  * Why a change is refused where it is applied (ValidateConfigurationChange): two may have been proposed at the same
  * time.
  */
-export function refuseChange(server: ServerState, { type, nodeId: id }: ConfChangeSingle, context: Bytes, index: number): Refusal {
+export function refuseChange(
+  server: ServerState,
+  { type, nodeId: id }: ConfChangeSingle,
+  context: Bytes,
+  index: number,
+): Refusal {
   const { cluster } = server.machine;
   if (cluster.isRemoved(id)) return ERRORS.MemberNotFound;
   const known = cluster.get(id);
   switch (type) {
     case 'add-node':
     case 'add-learner-node': {
-      if (context.length === 0) return known === undefined ? ERRORS.MemberNotFound : known.isLearner ? undefined : ERRORS.MemberNotLearner;
+      if (context.length === 0)
+        return known === undefined
+          ? ERRORS.MemberNotFound
+          : known.isLearner
+            ? undefined
+            : ERRORS.MemberNotLearner;
       if (known !== undefined) return ERRORS.MemberExist;
       const member = decodeMember(context);
       if (hasTakenUrl(server, member)) return ERRORS.PeerURLExist;
-      return type === 'add-learner-node' && !hasRoomForLearner(server, id, index) ? ERRORS.TooManyLearners : undefined;
+      return type === 'add-learner-node' && !hasRoomForLearner(server, id, index)
+        ? ERRORS.TooManyLearners
+        : undefined;
     }
     case 'remove-node':
       return known === undefined ? ERRORS.MemberNotFound : undefined;
     case 'update-node':
       if (known === undefined) return ERRORS.MemberNotFound;
-      return hasTakenUrl(server, { ...decodeMember(context), id }) ? ERRORS.PeerURLExist : undefined;
+      return hasTakenUrl(server, { ...decodeMember(context), id })
+        ? ERRORS.PeerURLExist
+        : undefined;
   }
 }
 
 /** An entry that is applied again after a start ends as it did then, whatever `--max-learners` is now. */
 function hasRoomForLearner(server: ServerState, id: NodeId, index: number): boolean {
   const known = knownDatabase(server, index);
-  if (known !== undefined) return [...known.members.map((member) => member.id), ...known.removed].includes(formatId(id));
-  return server.machine.cluster.list().filter(({ isLearner }) => isLearner).length < server.config.learnersMax;
+  if (known !== undefined)
+    return [...known.members.map((member) => member.id), ...known.removed].includes(formatId(id));
+  return (
+    server.machine.cluster.list().filter(({ isLearner }) => isLearner).length <
+    server.config.learnersMax
+  );
 }
 
 const hasTakenUrl = (server: ServerState, { id, peerUrls }: ClusterMember): boolean =>
-  server.machine.cluster.list().some((other) => other.id !== id && other.peerUrls.some((url) => peerUrls.includes(url)));
+  server.machine.cluster
+    .list()
+    .some((other) => other.id !== id && other.peerUrls.some((url) => peerUrls.includes(url)));
 
 /** Answers a membership call whose change is applied. */
-export function answerChange(server: ServerState, id: CallId, changed: NodeId, cause: EventId): void {
+export function answerChange(
+  server: ServerState,
+  id: CallId,
+  changed: NodeId,
+  cause: EventId,
+): void {
   const header = headerWithoutRevision(server);
   const members = server.machine.cluster.list().map(toMemberMessage);
   switch (server.calls.get(id)?.method) {

@@ -28,22 +28,42 @@ export const STOP_DELAY_MICROS = 1_000_000;
 export const REMOVED_TEXT = 'the member has been permanently removed from the cluster';
 
 function tell(server: ServerState, to: NodeId, notice: Notice, cause: EventId): void {
-  const bytes = new Writer(16).u8(NOTICE_MESSAGE).u8(NOTICES.indexOf(notice)).u64(server.self).finish();
+  const bytes = new Writer(16)
+    .u8(NOTICE_MESSAGE)
+    .u8(NOTICES.indexOf(notice))
+    .u64(server.self)
+    .finish();
   const kind = 'Refusal';
   const none = { logTerm: 0, index: 0, entries: 0, commit: 0 };
-  const fields = { to, message: kind, term: coreOf(server).term, ...none, reject: true, bytes: bytes.length };
+  const fields = {
+    to,
+    message: kind,
+    term: coreOf(server).term,
+    ...none,
+    reject: true,
+    bytes: bytes.length,
+  };
   server.out.send(to, kind, bytes, server.out.emit('message-sent', fields, cause));
 }
 
 /** A removed member still sends. */
 export function refuseRemoved(server: ServerState, from: NodeId, cause: EventId): void {
   if (server.peers.refuse(from))
-    server.out.log('rejected-removed', { 'local-member-id': formatId(server.self), 'remote-peer-id-from': formatId(from) }, cause);
+    server.out.log(
+      'rejected-removed',
+      { 'local-member-id': formatId(server.self), 'remote-peer-id-from': formatId(from) },
+      cause,
+    );
   tell(server, from, 'removed', cause);
 }
 
 /** A member of another cluster sends; it thinks that its peer is here. */
-export function refuseOtherCluster(server: ServerState, { from }: Message, clusterId: ClusterId, cause: EventId): void {
+export function refuseOtherCluster(
+  server: ServerState,
+  { from }: Message,
+  clusterId: ClusterId,
+  cause: EventId,
+): void {
   if (!server.peers.refuse(from)) return;
   const fields = {
     'local-member-id': formatId(server.self),
@@ -55,7 +75,12 @@ export function refuseOtherCluster(server: ServerState, { from }: Message, clust
 }
 
 /** A peer does not listen. @param clusterId the peer's @throws DecodeError */
-export function onNotice(server: ServerState, bytes: Bytes, clusterId: ClusterId, cause: EventId): void {
+export function onNotice(
+  server: ServerState,
+  bytes: Bytes,
+  clusterId: ClusterId,
+  cause: EventId,
+): void {
   const r = new Reader(bytes);
   r.u8();
   const notice = NOTICES[r.u8()];
@@ -72,7 +97,8 @@ export function onNotice(server: ServerState, bytes: Bytes, clusterId: ClusterId
   }
   if (notice !== 'removed' || clusterId !== server.clusterId) return;
   const error = `failed to dial ${formatId(from)} on stream MsgApp v2 (${REMOVED_TEXT})`;
-  if (server.peers.lost(from)) server.out.log('peer-inactive', { 'peer-id': formatId(from), error }, cause);
+  if (server.peers.lost(from))
+    server.out.log('peer-inactive', { 'peer-id': formatId(from), error }, cause);
   stopRemoved(server, cause);
 }
 

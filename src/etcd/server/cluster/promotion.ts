@@ -22,7 +22,13 @@ import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/sta
 export const PROMOTE_MESSAGE = 0xf2;
 
 /** Answers by number: refusals that the client is told at once, and any other. */
-const ANSWERS = { promoted: 0, 'not-ready': 1, 'not-learner': 2, refused: 3, 'not-found': 4 } as const;
+const ANSWERS = {
+  promoted: 0,
+  'not-ready': 1,
+  'not-learner': 2,
+  refused: 3,
+  'not-found': 4,
+} as const;
 
 function post(server: ServerState, to: NodeId, kind: string, bytes: Bytes, cause: EventId): void {
   const none = { logTerm: 0, index: 0, entries: 0, commit: 0, reject: false };
@@ -30,16 +36,29 @@ function post(server: ServerState, to: NodeId, kind: string, bytes: Bytes, cause
     to,
     kind,
     bytes,
-    server.out.emit('message-sent', { to, message: kind, term: coreOf(server).term, ...none, bytes: bytes.length }, cause),
+    server.out.emit(
+      'message-sent',
+      { to, message: kind, term: coreOf(server).term, ...none, bytes: bytes.length },
+      cause,
+    ),
   );
 }
 
 const begin = (server: ServerState, isQuestion: boolean, call: CallId): Writer =>
-  new Writer(64).u8(PROMOTE_MESSAGE).bool(isQuestion).u64(server.self).varint(call.client).varint(call.call);
+  new Writer(64)
+    .u8(PROMOTE_MESSAGE)
+    .bool(isQuestion)
+    .u64(server.self)
+    .varint(call.client)
+    .varint(call.call);
 
 /** Asks the leader to promote a learner on behalf of a client. */
 export function forwardPromotion(server: ServerState, call: OpenCall, learner: NodeId): void {
-  const waiting = { call: call.id, deadline: simTime(server.out.now + requestTimeoutMicros(server)), promote: learner };
+  const waiting = {
+    call: call.id,
+    deadline: simTime(server.out.now + requestTimeoutMicros(server)),
+    promote: learner,
+  };
   server.forwarded.push(waiting);
   ask(server, waiting, call.event);
 }
@@ -57,7 +76,13 @@ export function askNewLeader(server: ServerState, cause: EventId): void {
 }
 
 /** What became of a promotion that another member asked for. */
-export function answerPromotion(server: ServerState, to: NodeId, call: CallId, refusal: ApiError | undefined, cause: EventId): void {
+export function answerPromotion(
+  server: ServerState,
+  to: NodeId,
+  call: CallId,
+  refusal: ApiError | undefined,
+  cause: EventId,
+): void {
   const known =
     refusal === undefined
       ? 'promoted'
@@ -69,7 +94,8 @@ export function answerPromotion(server: ServerState, to: NodeId, call: CallId, r
             ? 'not-found'
             : 'refused';
   const w = begin(server, false, call).u8(ANSWERS[known]);
-  if (known === 'promoted') writeList(w, server.machine.cluster.list(), (out, member) => out.bytes(encodeMember(member)));
+  if (known === 'promoted')
+    writeList(w, server.machine.cluster.list(), (out, member) => out.bytes(encodeMember(member)));
   post(server, to, 'PromoteAnswer', w.finish(), cause);
 }
 
@@ -78,7 +104,13 @@ export function onPromoteMessage(
   server: ServerState,
   bytes: Bytes,
   cause: EventId,
-  promote: (server: ServerState, from: NodeId, call: CallId, learner: NodeId, cause: EventId) => void,
+  promote: (
+    server: ServerState,
+    from: NodeId,
+    call: CallId,
+    learner: NodeId,
+    cause: EventId,
+  ) => void,
 ): void {
   const r = new Reader(bytes);
   r.u8();
@@ -87,12 +119,21 @@ export function onPromoteMessage(
   const call = { client: r.varint(), call: r.varint() };
   if (isQuestion) return promote(server, from, call, nodeId(r.u64()), cause);
   const outcome = r.u8();
-  const at = server.forwarded.findIndex((f) => f.call.client === call.client && f.call.call === call.call);
+  const at = server.forwarded.findIndex(
+    (f) => f.call.client === call.client && f.call.call === call.call,
+  );
   if (at < 0 || outcome === ANSWERS.refused) return;
   server.forwarded.splice(at, 1);
-  if (outcome === ANSWERS['not-ready']) return fail(server, call, ERRORS.MemberLearnerNotReady, cause);
+  if (outcome === ANSWERS['not-ready'])
+    return fail(server, call, ERRORS.MemberLearnerNotReady, cause);
   if (outcome === ANSWERS['not-learner']) return fail(server, call, ERRORS.MemberNotLearner, cause);
   if (outcome === ANSWERS['not-found']) return fail(server, call, ERRORS.MemberNotFound, cause);
   const members = readList(r, (inner) => toMemberMessage(decodeMember(inner.copy())));
-  answer(server, call, ClusterService.MemberPromote, { header: headerWithoutRevision(server), members }, cause);
+  answer(
+    server,
+    call,
+    ClusterService.MemberPromote,
+    { header: headerWithoutRevision(server), members },
+    cause,
+  );
 }

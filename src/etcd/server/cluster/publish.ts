@@ -17,10 +17,15 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { ATTRIBUTES, keepSet, MEMBERS } from '#etcd/server/state/v2-store.ts';
 
 const pathOf = (id: NodeId): string => `${MEMBERS}/${formatId(id)}/${ATTRIBUTES}`;
-const valueOf = ({ name, clientUrls }: Pick<Attributes, 'name' | 'clientUrls'>): string => JSON.stringify({ name, clientURLs: clientUrls });
+const valueOf = ({ name, clientUrls }: Pick<Attributes, 'name' | 'clientUrls'>): string =>
+  JSON.stringify({ name, clientURLs: clientUrls });
 
 /** The log says what a member is called and where it answers. */
-export function applyAttributes(server: ServerState, id: NodeId, attributes: Pick<Attributes, 'name' | 'clientUrls'>): void {
+export function applyAttributes(
+  server: ServerState,
+  id: NodeId,
+  attributes: Pick<Attributes, 'name' | 'clientUrls'>,
+): void {
   const { cluster } = server.machine;
   cluster.publish(id, attributes.name, attributes.clientUrls);
   if (cluster.get(id) !== undefined) keepSet(server, pathOf(id), valueOf(attributes));
@@ -30,10 +35,20 @@ export function applyAttributes(server: ServerState, id: NodeId, attributes: Pic
 export function publish(server: ServerState, cause: EventId): void {
   const { name, clientUrls } = server.config;
   if (versionRules(server.config).proposesByV3)
-    return proposeOwn(server, { clusterMemberAttrSet: { memberID: server.self, memberAttributes: { name, clientUrls } } }, cause, {
-      type: 'publish',
-    });
-  proposeV2(server, { type: 'publish' }, { Method: 'PUT', path: pathOf(server.self), value: valueOf({ name, clientUrls }) }, cause);
+    return proposeOwn(
+      server,
+      { clusterMemberAttrSet: { memberID: server.self, memberAttributes: { name, clientUrls } } },
+      cause,
+      {
+        type: 'publish',
+      },
+    );
+  proposeV2(
+    server,
+    { type: 'publish' },
+    { Method: 'PUT', path: pathOf(server.self), value: valueOf({ name, clientUrls }) },
+    cause,
+  );
 }
 
 /** The publishing is applied: this member serves from now on. */
@@ -66,11 +81,17 @@ export interface Attributes {
 /** What a request publishes; undefined if it is another one. */
 export function parseAttributes(r: Request): Attributes | undefined {
   const [, zero, members, hex = '', attributes, ...more] = textOfBytes(r.Path).split('/');
-  if (`/${zero}/${members}` !== MEMBERS || attributes !== ATTRIBUTES || more.length > 0) return undefined;
+  if (`/${zero}/${members}` !== MEMBERS || attributes !== ATTRIBUTES || more.length > 0)
+    return undefined;
   if (!/^[0-9a-f]{1,16}$/.test(hex)) return undefined;
   const value: unknown = JSON.parse(textOfBytes(r.Val));
   if (typeof value !== 'object' || value === null) return undefined;
   const name = 'name' in value && typeof value.name === 'string' ? value.name : '';
-  const urls: readonly unknown[] = 'clientURLs' in value && Array.isArray(value.clientURLs) ? value.clientURLs : [];
-  return { id: BigInt(`0x${hex}`), name, clientUrls: urls.filter((url) => typeof url === 'string') };
+  const urls: readonly unknown[] =
+    'clientURLs' in value && Array.isArray(value.clientURLs) ? value.clientURLs : [];
+  return {
+    id: BigInt(`0x${hex}`),
+    name,
+    clientUrls: urls.filter((url) => typeof url === 'string'),
+  };
 }

@@ -41,7 +41,8 @@ export const shortVersion = (version: string): string => version.slice(0, versio
 export const isOlder = (version: string, than: string): boolean => minorOf(version) < minorOf(than);
 
 /** What etcd says of a member that is older than its cluster. */
-export const OLDER_THAN_CLUSTER = 'invalid downgrade; server version is lower than determined cluster version';
+export const OLDER_THAN_CLUSTER =
+  'invalid downgrade; server version is lower than determined cluster version';
 
 /**
  * The version is looked at: at the beginning of a term, and again and again while the members' versions may change it.
@@ -53,22 +54,34 @@ export function checkVersion(server: ServerState, cause: EventId): void {
   if (!isLeader(server)) return tellNewerVersion(server, cause);
   if (version === clusterVersion(server) && downgradeTo === undefined) return;
   checkLater(server);
-  if (version === undefined && !versionRules(server.config).asksForVersions) return setVersion(server, clusterVersion(server), cause);
+  if (version === undefined && !versionRules(server.config).asksForVersions)
+    return setVersion(server, clusterVersion(server), cause);
   const isUnanswered = loop.memberVersions.length > 0;
   loop.memberVersions = [{ id: self, version: serverVersion(server) }];
-  for (const { id } of machine.cluster.list()) if (id !== self) post(server, id, 'VersionQuestion', '', cause);
+  for (const { id } of machine.cluster.list())
+    if (id !== self) post(server, id, 'VersionQuestion', '', cause);
   if (version === undefined && isUnanswered) setVersion(server, LOWEST, cause);
   else decide(server, cause);
 }
 
-function post(server: ServerState, to: NodeId, kind: string, version: string, cause: EventId): void {
+function post(
+  server: ServerState,
+  to: NodeId,
+  kind: string,
+  version: string,
+  cause: EventId,
+): void {
   const bytes = new Writer(32).u8(VERSION_MESSAGE).u64(server.self).text(version).finish();
   const none = { logTerm: 0, index: 0, entries: 0, commit: 0, reject: false };
   server.out.send(
     to,
     kind,
     bytes,
-    server.out.emit('message-sent', { to, message: kind, term: coreOf(server).term, ...none, bytes: bytes.length }, cause),
+    server.out.emit(
+      'message-sent',
+      { to, message: kind, term: coreOf(server).term, ...none, bytes: bytes.length },
+      cause,
+    ),
   );
 }
 
@@ -82,11 +95,14 @@ export function tellNewerVersion(server: ServerState, cause: EventId): void {
   checkLater(server);
   const { lead } = coreOf(server);
   // During a downgrade the leader asks.
-  if (lead !== NO_NODE && downgradeTo === undefined) post(server, lead, 'VersionAnswer', serverVersion(server), cause);
+  if (lead !== NO_NODE && downgradeTo === undefined)
+    post(server, lead, 'VersionAnswer', serverVersion(server), cause);
 }
 
 function checkLater(server: ServerState): void {
-  server.loop.versionCheckAt = simTime(server.out.now + versionRules(server.config).versionCheckMicros);
+  server.loop.versionCheckAt = simTime(
+    server.out.now + versionRules(server.config).versionCheckMicros,
+  );
 }
 
 /** The leader asks, or a member says which version it is. @throws DecodeError */
@@ -97,11 +113,20 @@ export function onVersionMessage(server: ServerState, bytes: Bytes, cause: Event
   const version = r.text();
   if (version === '') return post(server, from, 'VersionAnswer', serverVersion(server), cause);
   if (isLeader(server) && isOlder(serverVersion(server), version)) {
-    const fields = { 'local-member-version': serverVersion(server), 'remote-member-id': formatId(from), 'remote-member-version': version };
+    const fields = {
+      'local-member-version': serverVersion(server),
+      'remote-member-id': formatId(from),
+      'remote-member-version': version,
+    };
     server.out.log('higher-versioned-member', fields, cause);
   }
   const { loop } = server;
-  if (!isLeader(server) || loop.memberVersions.length === 0 || loop.memberVersions.some(({ id }) => id === from)) return;
+  if (
+    !isLeader(server) ||
+    loop.memberVersions.length === 0 ||
+    loop.memberVersions.some(({ id }) => id === from)
+  )
+    return;
   loop.memberVersions = [...loop.memberVersions, { id: from, version }];
   decide(server, cause);
 }
@@ -118,7 +143,8 @@ function decide(server: ServerState, cause: EventId): void {
   const lowest = `3.${Math.min(...known.map(minorOf))}.0`;
   if (downgradeTo === undefined) {
     if (version === undefined || isOlder(version, lowest)) setVersion(server, lowest, cause);
-  } else if (version !== undefined && isOlder(downgradeTo, version)) setVersion(server, downgradeTo, cause);
+  } else if (version !== undefined && isOlder(downgradeTo, version))
+    setVersion(server, downgradeTo, cause);
   else if (known.every((one) => minorOf(one) === minorOf(downgradeTo))) {
     const event = server.out.log('cluster-downgraded', { 'cluster-version': downgradeTo }, cause);
     proposeOwn(server, { downgradeInfoSet: { enabled: false, ver: '' } }, event);
@@ -131,10 +157,26 @@ function setVersion(server: ServerState, version: string, cause: EventId): void 
   const text = shortVersion(version);
   const event =
     cluster.version === undefined
-      ? server.out.log('setting-cluster-version', { 'cluster-version': text }, cause, settingVersionText)
-      : server.out.log('updating-cluster-version', { from: shortVersion(cluster.version), to: text }, cause);
-  if (proposesByV3) proposeOwn(server, { clusterVersionSet: { ver: version } }, event, { type: 'cluster-version' });
-  else proposeV2(server, { type: 'cluster-version' }, { Method: 'PUT', path: VERSION_KEY, value: version }, event);
+      ? server.out.log(
+          'setting-cluster-version',
+          { 'cluster-version': text },
+          cause,
+          settingVersionText,
+        )
+      : server.out.log(
+          'updating-cluster-version',
+          { from: shortVersion(cluster.version), to: text },
+          cause,
+        );
+  if (proposesByV3)
+    proposeOwn(server, { clusterVersionSet: { ver: version } }, event, { type: 'cluster-version' });
+  else
+    proposeV2(
+      server,
+      { type: 'cluster-version' },
+      { Method: 'PUT', path: VERSION_KEY, value: version },
+      event,
+    );
 }
 
 /** The log says the cluster's version. A member that is older than its cluster ends. */
@@ -144,12 +186,16 @@ export function onVersionSet(server: ServerState, version: string): void {
   const before = cluster.version;
   const stored = storageVersion(server);
   const text = shortVersion(version);
-  const ids = { 'cluster-id': formatId(server.clusterId), 'local-member-id': formatId(server.self) };
+  const ids = {
+    'cluster-id': formatId(server.clusterId),
+    'local-member-id': formatId(server.self),
+  };
   // An entry that is applied again after a start finds the version that the database has.
   const recovered = knownDatabase(server, machine.appliedIndex)?.version;
   const from = recovered ?? before;
   if (from === undefined) out.log('set-cluster-version', { ...ids, 'cluster-version': text });
-  else if (before !== version) out.log('changed-cluster-version', { ...ids, from: shortVersion(from), to: text });
+  else if (before !== version)
+    out.log('changed-cluster-version', { ...ids, from: shortVersion(from), to: text });
   if (from !== version) out.log('enabled-capabilities', { 'cluster-version': text });
   cluster.version = version;
   machine.lessor.setCheckpointing(checkpointing(config, version));
@@ -161,20 +207,33 @@ export function onVersionSet(server: ServerState, version: string): void {
   }
   if (recovered === undefined) logStorageChange(server, stored ?? OLDEST_STORAGE);
   if (cluster.downgradeTo === version)
-    out.log('ready-to-downgrade', { 'target-version': version, 'server-version': serverVersion(server) });
+    out.log('ready-to-downgrade', {
+      'target-version': version,
+      'server-version': serverVersion(server),
+    });
 }
 
 /** The form of the database follows the cluster's version. @param stored what it was */
 export function logStorageChange(server: ServerState, stored: string): void {
   const next = storageVersion(server);
   if (next === undefined || next === stored) return;
-  server.out.log('storage-differs', { 'cluster-version': server.machine.cluster.version, 'storage-version': stored });
+  server.out.log('storage-differs', {
+    'cluster-version': server.machine.cluster.version,
+    'storage-version': stored,
+  });
   server.out.log('storage-updated', { 'new-storage-version': next });
 }
 
 function refuseCluster(server: ServerState, version: string): void {
-  const fields = { 'current-server-version': serverVersion(server), 'determined-cluster-version': shortVersion(version) };
-  server.halt = { type: 'start', message: OLDER_THAN_CLUSTER, event: server.out.log('older-than-cluster', fields) };
+  const fields = {
+    'current-server-version': serverVersion(server),
+    'determined-cluster-version': shortVersion(version),
+  };
+  server.halt = {
+    type: 'start',
+    message: OLDER_THAN_CLUSTER,
+    event: server.out.log('older-than-cluster', fields),
+  };
 }
 
 /** A downgrade was enabled, or ended. The versions are looked at soon. */

@@ -12,7 +12,8 @@ interface Breakable {
 }
 
 /** Whether a rule is broken on purpose. */
-export const isRuleDisabled = ({ broken }: Breakable, rule: BrokenRule): boolean => broken.length > 0 && broken.includes(rule);
+export const isRuleDisabled = ({ broken }: Breakable, rule: BrokenRule): boolean =>
+  broken.length > 0 && broken.includes(rule);
 
 /** The rules of the core among them; empty in every real run. */
 export function coreBroken({ broken }: Breakable): CoreBroken {

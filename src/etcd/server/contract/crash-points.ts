@@ -7,7 +7,15 @@
  */
 
 /** Where a point lies, for the documentation and the coverage table. */
-type CrashArea = 'wal' | 'send' | 'snapshot' | 'apply' | 'membership' | 'backend' | 'compaction' | 'defragmentation';
+type CrashArea =
+  | 'wal'
+  | 'send'
+  | 'snapshot'
+  | 'apply'
+  | 'membership'
+  | 'backend'
+  | 'compaction'
+  | 'defragmentation';
 
 interface CrashPointFacts {
   readonly area: CrashArea;
@@ -34,14 +42,26 @@ export const CRASH_POINTS = {
   // Entries change the state machine.
   playBeforeApply: { area: 'apply', where: 'etcdserver.(*EtcdServer).applyEntries' },
   playAfterApply: { area: 'apply', where: 'etcdserver.(*EtcdServer).applyEntries' },
-  beforeApplyOneConfChange: { area: 'membership', where: 'etcdserver.(*EtcdServer).applyConfChange' },
-  playAfterApplyOneConfChange: { area: 'membership', where: 'etcdserver.(*EtcdServer).applyConfChange' },
+  beforeApplyOneConfChange: {
+    area: 'membership',
+    where: 'etcdserver.(*EtcdServer).applyConfChange',
+  },
+  playAfterApplyOneConfChange: {
+    area: 'membership',
+    where: 'etcdserver.(*EtcdServer).applyConfChange',
+  },
   beforeCommit: { area: 'backend', where: 'backend.(*batchTx).commit' },
   afterCommit: { area: 'backend', where: 'backend.(*batchTx).commit' },
-  compactBeforeCommitScheduledCompact: { area: 'compaction', where: 'mvcc.(*store).updateCompactRev' },
+  compactBeforeCommitScheduledCompact: {
+    area: 'compaction',
+    where: 'mvcc.(*store).updateCompactRev',
+  },
   compactBeforeCommitBatch: { area: 'compaction', where: 'mvcc.(*store).scheduleCompaction' },
   compactAfterCommitBatch: { area: 'compaction', where: 'mvcc.(*store).scheduleCompaction' },
-  compactBeforeSetFinishedCompact: { area: 'compaction', where: 'mvcc.(*store).scheduleCompaction' },
+  compactBeforeSetFinishedCompact: {
+    area: 'compaction',
+    where: 'mvcc.(*store).scheduleCompaction',
+  },
   compactAfterSetFinishedCompact: { area: 'compaction', where: 'mvcc.(*store).scheduleCompaction' },
   defragBeforeCopy: { area: 'defragmentation', where: 'backend.(*backend).defrag' },
   defragBeforeRename: { area: 'defragmentation', where: 'backend.(*backend).defrag' },
@@ -67,9 +87,13 @@ export class CrashPointReached extends Error {
 }
 
 /** A place of the table. @throws CrashPointReached if the member is armed to die here */
-export function hitCrashPoint({ loop }: { readonly loop: { readonly armed: CrashPoint | undefined } }, point: CrashPoint): void {
+export function hitCrashPoint(
+  { loop }: { readonly loop: { readonly armed: CrashPoint | undefined } },
+  point: CrashPoint,
+): void {
   if (loop.armed === point) throw new CrashPointReached(point);
 }
 
 /** A point by its name; anything else (`''`) is none. */
-export const crashPointOf = (text: string): CrashPoint | undefined => (isCrashPoint(text) ? text : undefined);
+export const crashPointOf = (text: string): CrashPoint | undefined =>
+  isCrashPoint(text) ? text : undefined;

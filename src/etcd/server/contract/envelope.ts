@@ -52,7 +52,11 @@ export function sealEnvelope(clusterId: ClusterId, message: Bytes): Bytes {
 }
 
 /** Takes a message out of its envelope; it may be a view into the bytes. @throws DecodeError */
-export function openEnvelope(bytes: Bytes): { readonly clusterId: ClusterId; readonly message: Bytes } {
-  if (bytes.length <= ID_BYTES) throw new DecodeError(`a message between members of ${bytes.length} bytes`);
+export function openEnvelope(bytes: Bytes): {
+  readonly clusterId: ClusterId;
+  readonly message: Bytes;
+} {
+  if (bytes.length <= ID_BYTES)
+    throw new DecodeError(`a message between members of ${bytes.length} bytes`);
   return { clusterId: clusterOf(bytes), message: partOf(bytes, ID_BYTES, bytes.length) };
 }

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { bootstrapMembers, clusterIdOf, formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
 import { RequestIds } from '#etcd/server/state/request-ids.ts';
 
-const cluster = (urls: readonly string[], token: string): { readonly ids: readonly string[]; readonly cluster: string } => {
+const cluster = (
+  urls: readonly string[],
+  token: string,
+): { readonly ids: readonly string[]; readonly cluster: string } => {
   const ids = urls.map((url) => memberIdOf([url], token));
   return { ids: ids.map(formatId), cluster: formatId(clusterIdOf(ids)) };
 };
@@ -35,8 +38,13 @@ describe('ids are those of a real etcd', () => {
   });
 
   it('sorts the bootstrap members by id', () => {
-    const members = [2380, 2480, 2580].map((port, i) => ({ name: `etcd-${i + 1}`, peerUrls: [`http://127.0.0.1:${port}`] }));
-    expect(bootstrapMembers(members, 'etcd-cluster-my').map((server) => server.member.name)).toEqual(['etcd-3', 'etcd-1', 'etcd-2']);
+    const members = [2380, 2480, 2580].map((port, i) => ({
+      name: `etcd-${i + 1}`,
+      peerUrls: [`http://127.0.0.1:${port}`],
+    }));
+    expect(
+      bootstrapMembers(members, 'etcd-cluster-my').map((server) => server.member.name),
+    ).toEqual(['etcd-3', 'etcd-1', 'etcd-2']);
   });
 });
 

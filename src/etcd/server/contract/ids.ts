@@ -22,7 +22,11 @@ function firstEight(input: Bytes): bigint {
  * @param token `--initial-cluster-token`
  * @param addedAtSeconds Unix seconds, only for a member that was added at run time
  */
-export function memberIdOf(peerUrls: readonly string[], token: string, addedAtSeconds?: number): NodeId {
+export function memberIdOf(
+  peerUrls: readonly string[],
+  token: string,
+  addedAtSeconds?: number,
+): NodeId {
   const urls = peerUrls.map(utf8).sort(compareBytes);
   const added = addedAtSeconds === undefined ? [] : [utf8(String(addedAtSeconds))];
   return nodeId(firstEight(concatBytes([...urls, utf8(token), ...added])));
@@ -47,5 +51,7 @@ export function bootstrapMembers(
   cluster: readonly InitialMember[],
   token: string,
 ): readonly { readonly id: NodeId; readonly member: InitialMember }[] {
-  return cluster.map((member) => ({ id: memberIdOf(member.peerUrls, token), member })).sort((a, b) => compareIds(a.id, b.id));
+  return cluster
+    .map((member) => ({ id: memberIdOf(member.peerUrls, token), member }))
+    .sort((a, b) => compareIds(a.id, b.id));
 }

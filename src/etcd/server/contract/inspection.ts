@@ -131,7 +131,11 @@ export interface AuthAnswer {
   readonly users: readonly { readonly name: string; readonly roles: readonly string[] }[];
   readonly roles: readonly {
     readonly name: string;
-    readonly permissions: readonly { readonly kind: 'read' | 'write' | 'readwrite'; readonly key: Bytes; readonly rangeEnd: Bytes }[];
+    readonly permissions: readonly {
+      readonly kind: 'read' | 'write' | 'readwrite';
+      readonly key: Bytes;
+      readonly rangeEnd: Bytes;
+    }[];
   }[];
 }
 

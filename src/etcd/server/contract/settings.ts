@@ -109,7 +109,11 @@ const DEFAULT_SETTINGS: ServerSettings = {
 const IN_FORCE = new WeakMap<Partial<ServerSettings>, ServerSettings>();
 
 /** The settings in force. */
-export function settingsOf({ settings }: { readonly settings?: Partial<ServerSettings> }): ServerSettings {
+export function settingsOf({
+  settings,
+}: {
+  readonly settings?: Partial<ServerSettings>;
+}): ServerSettings {
   if (settings === undefined) return DEFAULT_SETTINGS;
   let known = IN_FORCE.get(settings);
   if (known === undefined) IN_FORCE.set(settings, (known = { ...DEFAULT_SETTINGS, ...settings }));
@@ -125,5 +129,8 @@ export function quotaOf({ quotaBackendBytes }: { readonly quotaBackendBytes: num
 }
 
 /** Where a member serves its metrics and its health, and nothing else. */
-export const metricsUrlsOf = ({ settings }: { readonly settings?: Partial<ServerSettings> }): readonly string[] =>
-  settings?.metricsUrls?.split(',') ?? [];
+export const metricsUrlsOf = ({
+  settings,
+}: {
+  readonly settings?: Partial<ServerSettings>;
+}): readonly string[] => settings?.metricsUrls?.split(',') ?? [];

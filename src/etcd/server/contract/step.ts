@@ -153,15 +153,30 @@ export type InboxItem =
    * A peer's message, in the Raft core's encoding (`encodeMessage`). `decision`: what a person has the member do with
    * it.
    */
-  | { readonly type: 'peer'; readonly message: Bytes; readonly cause: EventId; readonly decision?: ManualAction }
+  | {
+      readonly type: 'peer';
+      readonly message: Bytes;
+      readonly cause: EventId;
+      readonly decision?: ManualAction;
+    }
   /** A peer could not be reached (connection refused): ReportUnreachable. */
   | { readonly type: 'unreachable'; readonly peer: NodeId; readonly cause: EventId }
   /** How long it takes to a peer and back, µs: etcd's members probe each other beside Raft's messages. */
-  | { readonly type: 'probed'; readonly peer: NodeId; readonly micros: number; readonly cause: EventId }
+  | {
+      readonly type: 'probed';
+      readonly peer: NodeId;
+      readonly micros: number;
+      readonly cause: EventId;
+    }
   /** The members to which there is no connection now. */
   | { readonly type: 'apart'; readonly peers: readonly NodeId[]; readonly cause: EventId }
   /** The outcome of sending a snapshot: ReportSnapshot. */
-  | { readonly type: 'snapshot-sent'; readonly peer: NodeId; readonly ok: boolean; readonly cause: EventId }
+  | {
+      readonly type: 'snapshot-sent';
+      readonly peer: NodeId;
+      readonly ok: boolean;
+      readonly cause: EventId;
+    }
   /** A connection came to nothing before it reached the server, and the process says so in its log. */
   | {
       readonly type: 'complaint';
@@ -187,9 +202,19 @@ export type InboxItem =
       readonly cause: EventId;
     }
   /** A further request on a streaming call. */
-  | { readonly type: 'call-message'; readonly id: CallId; readonly body: Bytes; readonly cause: EventId }
+  | {
+      readonly type: 'call-message';
+      readonly id: CallId;
+      readonly body: Bytes;
+      readonly cause: EventId;
+    }
   /** The client has taken so many bytes of a stream's answers (HTTP/2's WINDOW_UPDATE): as many more may be sent. */
-  | { readonly type: 'call-read'; readonly id: CallId; readonly bytes: number; readonly cause: EventId }
+  | {
+      readonly type: 'call-read';
+      readonly id: CallId;
+      readonly bytes: number;
+      readonly cause: EventId;
+    }
   /** The client sends no more. */
   | { readonly type: 'call-half-close'; readonly id: CallId; readonly cause: EventId }
   /** The client cancelled, or its connection is gone. */
@@ -215,7 +240,11 @@ export type InboxItem =
   /** The process is to die when it next comes to this point; `''` takes that back. */
   | { readonly type: 'arm'; readonly point: CrashPoint | ''; readonly cause: EventId }
   /** Forced by `play crash`: an assertion fails, and says `reason` or what it found. */
-  | { readonly type: 'fail-assertion'; readonly reason: string | undefined; readonly cause: EventId }
+  | {
+      readonly type: 'fail-assertion';
+      readonly reason: string | undefined;
+      readonly cause: EventId;
+    }
   /**
    * The election timer begins anew now and fires after so many ticks, unless a leader is heard before. A leader has
    * none.
@@ -244,7 +273,13 @@ export interface OutMessage {
 export type Reply =
   | { readonly type: 'message'; readonly id: CallId; readonly body: Bytes; readonly event: EventId }
   /** The end of a call: gRPC status code (0 is OK) and message. A unary call is a message, then an end. */
-  | { readonly type: 'end'; readonly id: CallId; readonly code: number; readonly message: string; readonly event: EventId }
+  | {
+      readonly type: 'end';
+      readonly id: CallId;
+      readonly code: number;
+      readonly message: string;
+      readonly event: EventId;
+    }
   | {
       readonly type: 'http-head';
       readonly id: CallId;
@@ -252,7 +287,13 @@ export type Reply =
       readonly headers: readonly (readonly [string, string])[];
       readonly event: EventId;
     }
-  | { readonly type: 'http-body'; readonly id: CallId; readonly body: Bytes; readonly last: boolean; readonly event: EventId };
+  | {
+      readonly type: 'http-body';
+      readonly id: CallId;
+      readonly body: Bytes;
+      readonly last: boolean;
+      readonly event: EventId;
+    };
 
 /** A disk operation that the world completes after its modelled latency, by an inbox item `saved`. */
 export interface SaveRequest {
@@ -326,12 +367,24 @@ export type InspectQuery =
   /** The same as a list of Raft's entries, for checkers. */
   | { readonly type: 'entries'; readonly from: number; readonly to: number }
   /** Keys in [key, rangeEnd) at a revision (0: newest), at most `limit`. */
-  | { readonly type: 'keys'; readonly key: Bytes; readonly rangeEnd: Bytes; readonly revision: number; readonly limit: number }
+  | {
+      readonly type: 'keys';
+      readonly key: Bytes;
+      readonly rangeEnd: Bytes;
+      readonly revision: number;
+      readonly limit: number;
+    }
   /**
    * The kept changes of the keys in [key, rangeEnd), the newest first, below main revision `before` (0: all); at most
    * `limit`.
    */
-  | { readonly type: 'key-changes'; readonly key: Bytes; readonly rangeEnd: Bytes; readonly before: number; readonly limit: number }
+  | {
+      readonly type: 'key-changes';
+      readonly key: Bytes;
+      readonly rangeEnd: Bytes;
+      readonly before: number;
+      readonly limit: number;
+    }
   /** Changes of main revisions from `from` up to and with `to`, as far as they are still stored; at most 10,000. */
   | { readonly type: 'changes'; readonly from: number; readonly to: number }
   /** etcd's HashKV at a revision (0: newest). */

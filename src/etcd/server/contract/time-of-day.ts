@@ -27,13 +27,16 @@ interface Clocked {
 export const momentOf = ({ now, wallOffset }: Now): Moment => ({ at: now, wallOffset });
 
 /** Unix microseconds that the machine told then. */
-export const wallMicrosOf = ({ epochMillis }: Clock, { at, wallOffset }: Moment): number => epochMillis * 1000 + at + wallOffset;
+export const wallMicrosOf = ({ epochMillis }: Clock, { at, wallOffset }: Moment): number =>
+  epochMillis * 1000 + at + wallOffset;
 
 /** Nanoseconds of microseconds. */
 export const nanosOfMicros = (micros: number): bigint => BigInt(Math.round(micros)) * 1000n;
 
 /** Unix milliseconds now, with a fraction. */
-export const wallMillis = ({ config, out }: Clocked): number => wallMicrosOf(config, momentOf(out)) / 1000;
+export const wallMillis = ({ config, out }: Clocked): number =>
+  wallMicrosOf(config, momentOf(out)) / 1000;
 
 /** Unix nanoseconds now. */
-export const wallNanos = ({ config, out }: Clocked): bigint => nanosOfMicros(wallMicrosOf(config, momentOf(out)));
+export const wallNanos = ({ config, out }: Clocked): bigint =>
+  nanosOfMicros(wallMicrosOf(config, momentOf(out)));

@@ -293,20 +293,35 @@ const RULES: Readonly<Record<EtcdVersion, VersionRules>> = {
 };
 
 /** The rules of the version that a member is. */
-export const versionRules = ({ profile }: { readonly profile: EtcdVersion }): VersionRules => RULES[profile];
+export const versionRules = ({ profile }: { readonly profile: EtcdVersion }): VersionRules =>
+  RULES[profile];
 
 const BY_STATE: ReadonlySet<string> = new Set(
-  [ERRORS.NotCapable, ERRORS.NotSupportedForLearner, ERRORS.ClusterVersionUnavailable].map(({ message }) => message),
+  [ERRORS.NotCapable, ERRORS.NotSupportedForLearner, ERRORS.ClusterVersionUnavailable].map(
+    ({ message }) => message,
+  ),
 );
 
 /** The code with which a version tells an error. */
-export const codeOf = (config: { readonly profile: EtcdVersion }, { code, message }: Pick<ApiError, 'code' | 'message'>): Code =>
-  code === Code.Unavailable && versionRules(config).refusesByPrecondition && BY_STATE.has(message) ? Code.FailedPrecondition : code;
+export const codeOf = (
+  config: { readonly profile: EtcdVersion },
+  { code, message }: Pick<ApiError, 'code' | 'message'>,
+): Code =>
+  code === Code.Unavailable && versionRules(config).refusesByPrecondition && BY_STATE.has(message)
+    ? Code.FailedPrecondition
+    : code;
 
 /** Whether a member serves the v2 API. */
-export const servesV2 = (config: { readonly profile: EtcdVersion; readonly settings?: Partial<ServerSettings> }): boolean =>
-  versionRules(config).hasV2 && settingsOf(config).enableV2;
+export const servesV2 = (config: {
+  readonly profile: EtcdVersion;
+  readonly settings?: Partial<ServerSettings>;
+}): boolean => versionRules(config).hasV2 && settingsOf(config).enableV2;
 
 /** Whose JSON gateway a member has. */
-export const gatewayOf = (config: { readonly profile: EtcdVersion; readonly settings?: Partial<ServerSettings> }): GatewayRelease =>
-  settingsOf(config).newerGateway && config.profile !== '3.6' ? '3.5 of Debian' : versionRules(config).gateway;
+export const gatewayOf = (config: {
+  readonly profile: EtcdVersion;
+  readonly settings?: Partial<ServerSettings>;
+}): GatewayRelease =>
+  settingsOf(config).newerGateway && config.profile !== '3.6'
+    ? '3.5 of Debian'
+    : versionRules(config).gateway;

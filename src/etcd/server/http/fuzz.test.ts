@@ -51,11 +51,19 @@ const value = fc.letrec((tie) => ({
     fc.dictionary(fc.constantFrom(...FIELDS), tie('any'), { maxKeys: 4 }),
   ),
 })).any;
-const text = (of: fc.Arbitrary<string>): fc.Arbitrary<Uint8Array> => of.map((s) => new Uint8Array(Buffer.from(s, 'utf8')));
-const json = fc.dictionary(fc.constantFrom(...FIELDS), value, { maxKeys: 5 }).map((v) => JSON.stringify(v));
-const broken = fc.tuple(json, fc.nat(200), fc.string({ maxLength: 3 })).map(([s, at, more]) => s.slice(0, at) + more + s.slice(at + 1));
+const text = (of: fc.Arbitrary<string>): fc.Arbitrary<Uint8Array> =>
+  of.map((s) => new Uint8Array(Buffer.from(s, 'utf8')));
+const json = fc
+  .dictionary(fc.constantFrom(...FIELDS), value, { maxKeys: 5 })
+  .map((v) => JSON.stringify(v));
+const broken = fc
+  .tuple(json, fc.nat(200), fc.string({ maxLength: 3 }))
+  .map(([s, at, more]) => s.slice(0, at) + more + s.slice(at + 1));
 const deep = fc
-  .tuple(fc.constantFrom('[', '{"x":', '{"success":[{"request_txn":'), fc.integer({ min: 1, max: 30_000 }))
+  .tuple(
+    fc.constantFrom('[', '{"x":', '{"success":[{"request_txn":'),
+    fc.integer({ min: 1, max: 30_000 }),
+  )
   .map(([s, n]) => s.repeat(n));
 const body = fc.oneof(
   { weight: 4, arbitrary: text(json) },
@@ -88,7 +96,12 @@ const target = fc.oneof(
   },
   { weight: 1, arbitrary: fc.webPath() },
   { weight: 1, arbitrary: fc.string().map((s) => `/${s}`) },
-  { weight: 1, arbitrary: fc.tuple(fc.constantFrom(...known), fc.string({ maxLength: 6 })).map(([path, s]) => `/v3${path}${s}`) },
+  {
+    weight: 1,
+    arbitrary: fc
+      .tuple(fc.constantFrom(...known), fc.string({ maxLength: 6 }))
+      .map(([path, s]) => `/v3${path}${s}`),
+  },
   {
     weight: 1,
     arbitrary: fc.constantFrom(
@@ -110,10 +123,33 @@ const target = fc.oneof(
 );
 const method = fc.oneof(
   { weight: 6, arbitrary: fc.constant('POST') },
-  { weight: 1, arbitrary: fc.constantFrom('GET', 'HEAD', 'PUT', 'DELETE', 'PATCH', 'OPTIONS', 'TRACE', 'CONNECT', 'get', '', 'X') },
+  {
+    weight: 1,
+    arbitrary: fc.constantFrom(
+      'GET',
+      'HEAD',
+      'PUT',
+      'DELETE',
+      'PATCH',
+      'OPTIONS',
+      'TRACE',
+      'CONNECT',
+      'get',
+      '',
+      'X',
+    ),
+  },
 );
 const header = fc.tuple(
-  fc.constantFrom('Content-Type', 'Authorization', 'Host', 'Grpc-Timeout', 'X-HTTP-Method-Override', 'Accept', 'x'),
+  fc.constantFrom(
+    'Content-Type',
+    'Authorization',
+    'Host',
+    'Grpc-Timeout',
+    'X-HTTP-Method-Override',
+    'Accept',
+    'x',
+  ),
   fc.oneof(
     fc.string(),
     fc.constantFrom(
@@ -127,7 +163,12 @@ const header = fc.tuple(
     ),
   ),
 );
-const request: fc.Arbitrary<Request> = fc.record({ method, target, headers: fc.array(header, { maxLength: 3 }), body });
+const request: fc.Arbitrary<Request> = fc.record({
+  method,
+  target,
+  headers: fc.array(header, { maxLength: 3 }),
+  body,
+});
 
 /** Sends requests one after the other and holds that each is answered. */
 function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): void {
@@ -139,8 +180,12 @@ function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): 
     const end = c.now + ANSWER_MICROS;
     // A stream has its head, everything else its end; a watch for nothing and a lock that is held wait silently, as
     // etcd's do.
-    const isWaiting = /\/(watch|lease\/keepalive|lock\/lock|election\/(campaign|observe))$|[?&]wait=|[?&]stream=/.test(one.target);
-    const isAnswered = (): boolean => c.record(id).end !== undefined || (isWaiting && c.record(id).head !== undefined);
+    const isWaiting =
+      /\/(watch|lease\/keepalive|lock\/lock|election\/(campaign|observe))$|[?&]wait=|[?&]stream=/.test(
+        one.target,
+      );
+    const isAnswered = (): boolean =>
+      c.record(id).end !== undefined || (isWaiting && c.record(id).head !== undefined);
     while (!isAnswered() && c.now < end) c.run(100 * MS);
     if (!isWaiting) expect(c.record(id).end, `${one.method} ${one.target}`).toBeDefined();
     c.item(0, { type: 'call-cancel', id, cause: NO_EVENT });
@@ -153,7 +198,9 @@ function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): 
 describe('anything over HTTP', () => {
   it.each(['3.4.23', '3.5'] as const)('is answered, and the member goes on (%s)', (profile) => {
     fc.assert(
-      fc.property(fc.array(request, { minLength: 1, maxLength: 6 }), (requests) => holdsAgainst(requests, profile)),
+      fc.property(fc.array(request, { minLength: 1, maxLength: 6 }), (requests) =>
+        holdsAgainst(requests, profile),
+      ),
       { seed: SEED, numRuns: RUNS, endOnFailure: false },
     );
   });

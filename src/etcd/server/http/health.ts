@@ -21,7 +21,9 @@ import { servesV2, versionRules } from '#etcd/server/contract/versions.ts';
 const HEALTH_MICROS = 1_000_000;
 
 /** What a probe asks: any key, by a read as clients do. */
-const PROBE = RangeRequest.encode(RangeRequest.create({ key: utf8('\0'), rangeEnd: utf8('\0'), keysOnly: true, limit: 1n })).finish();
+const PROBE = RangeRequest.encode(
+  RangeRequest.create({ key: utf8('\0'), rangeEnd: utf8('\0'), keysOnly: true, limit: 1n }),
+).finish();
 
 /** The values of a parameter of a query. @param query with its `?`, or '' */
 function valuesOf(query: string, name: string): readonly string[] {
@@ -43,7 +45,12 @@ export function serveHealth(server: ServerState, id: CallId, query: string, even
   const alarm = server.machine.alarms.list().find(({ type }) => !excluded.has(alarmName(type)));
   if (alarm !== undefined) {
     const isKnown = alarm.type === AlarmType.NOSPACE || alarm.type === AlarmType.CORRUPT;
-    return sendHealth(server, { id }, isKnown ? `ALARM ${alarmName(alarm.type)}` : 'ALARM UNKNOWN', event);
+    return sendHealth(
+      server,
+      { id },
+      isKnown ? `ALARM ${alarmName(alarm.type)}` : 'ALARM UNKNOWN',
+      event,
+    );
   }
   const isSerializable = !isOlder && valuesOf(query, 'serializable').at(0) === 'true';
   if (isSerializable) return sendHealth(server, { id }, undefined, event);
@@ -80,7 +87,13 @@ export function probeChecks(server: ServerState, path: string): readonly string[
 }
 
 /** /livez and /readyz: a line for each check if asked with `verbose` or if one fails, then `ok`. */
-export function serveProbe(server: ServerState, id: CallId, checks: readonly string[], query: string, event: EventId): void {
+export function serveProbe(
+  server: ServerState,
+  id: CallId,
+  checks: readonly string[],
+  query: string,
+  event: EventId,
+): void {
   const excluded = new Set(valuesOf(query, 'exclude'));
   const wanted = checks.filter((check) => !excluded.has(check));
   const isCorrupt = server.machine.alarms.has(AlarmType.CORRUPT);
@@ -88,10 +101,18 @@ export function serveProbe(server: ServerState, id: CallId, checks: readonly str
   const lines = wanted
     .filter((check) => check !== 'linearizable_read')
     .map((check) => {
-      if (check === 'data_corruption' && isCorrupt) return '[-]data_corruption failed: alarm activated: CORRUPT';
-      return check === NON_LEARNER && isLearner ? '[-]non_learner failed: not supported for learner' : `[+]${check} ok`;
+      if (check === 'data_corruption' && isCorrupt)
+        return '[-]data_corruption failed: alarm activated: CORRUPT';
+      return check === NON_LEARNER && isLearner
+        ? '[-]non_learner failed: not supported for learner'
+        : `[+]${check} ok`;
     });
-  const http = { kind: 'probe', started: false, verbose: /[?&]verbose(?:[=&]|$)/.test(query), lines } as const;
+  const http = {
+    kind: 'probe',
+    started: false,
+    verbose: /[?&]verbose(?:[=&]|$)/.test(query),
+    lines,
+  } as const;
   if (!wanted.includes('linearizable_read')) return sendProbe(server, { id }, http, event);
   open(server, id, http, event);
   requestRead(server, id, PROBE, event);

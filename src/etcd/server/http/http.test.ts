@@ -11,14 +11,25 @@ interface Answer {
   readonly body: string;
 }
 
-function ask(c: TestCluster, method: string, target: string, body = '', headers: readonly (readonly [string, string])[] = []): Answer {
+function ask(
+  c: TestCluster,
+  method: string,
+  target: string,
+  body = '',
+  headers: readonly (readonly [string, string])[] = [],
+): Answer {
   const record = c.record(c.http(0, method, target, body, headers));
   c.until(() => record.end !== undefined);
-  return { status: record.head?.status ?? 0, headers: record.head?.headers ?? [], body: fromUtf8(concatBytes(record.messages)) };
+  return {
+    status: record.head?.status ?? 0,
+    headers: record.head?.headers ?? [],
+    body: fromUtf8(concatBytes(record.messages)),
+  };
 }
 
 const names = (answer: Answer): readonly string[] => answer.headers.map(([name]) => name);
-const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster => new TestCluster({ nodes: 1, config: { profile } }).boot();
+const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
+  new TestCluster({ nodes: 1, config: { profile } }).boot();
 
 describe('a date in a header', () => {
   it.each([
@@ -80,7 +91,10 @@ describe('plain pages', () => {
     expect(three.now - before).toBeLessThanOrEqual(1500 * MS);
     expect(late.head?.status).toBe(503);
     three.run(5000 * MS);
-    expect(ask(three, 'GET', '/health')).toMatchObject({ status: 503, body: '{"health":"false"}\n' });
+    expect(ask(three, 'GET', '/health')).toMatchObject({
+      status: 503,
+      body: '{"health":"false"}\n',
+    });
   });
 });
 
@@ -90,13 +104,23 @@ describe('the gateway', () => {
   it('answers a call with its length, a failed one in chunks with a trailer', () => {
     const done = ask(c, 'POST', '/v3/kv/put', '{"key":"YQ==","value":"MQ=="}');
     expect(done.status).toBe(200);
-    expect(names(done).slice(3)).toEqual(['Content-Type', 'Grpc-Metadata-Content-Type', 'Date', 'Content-Length']);
+    expect(names(done).slice(3)).toEqual([
+      'Content-Type',
+      'Grpc-Metadata-Content-Type',
+      'Date',
+      'Content-Length',
+    ]);
     const refused = ask(c, 'POST', '/v3beta/kv/put', '{}');
     expect(refused).toMatchObject({
       status: 400,
       body: '{"error":"etcdserver: key is not provided","message":"etcdserver: key is not provided","code":3}',
     });
-    expect(names(refused).slice(3)).toEqual(['Content-Type', 'Trailer', 'Date', 'Transfer-Encoding']);
+    expect(names(refused).slice(3)).toEqual([
+      'Content-Type',
+      'Trailer',
+      'Date',
+      'Transfer-Encoding',
+    ]);
   });
 
   it('refuses what is no JSON before it reaches a service', () => {
@@ -124,7 +148,12 @@ describe('the gateway', () => {
   });
 
   it('takes several requests of one stream', () => {
-    const id = c.http(0, 'POST', '/v3/watch', '{"create_request":{"key":"YQ=="}} {"create_request":{"key":"Yg=="}}\n{broken');
+    const id = c.http(
+      0,
+      'POST',
+      '/v3/watch',
+      '{"create_request":{"key":"YQ=="}} {"create_request":{"key":"Yg=="}}\n{broken',
+    );
     c.run(10 * MS);
     const lines = fromUtf8(concatBytes(c.record(id).messages))
       .trimEnd()
@@ -136,7 +165,9 @@ describe('the gateway', () => {
 
   it('ends a keep-alive after the answer', () => {
     ask(c, 'POST', '/v3/lease/grant', '{"ID":7,"TTL":100}');
-    expect(ask(c, 'POST', '/v3/lease/keepalive', '{"ID":7}').body).toMatch(/^\{"result":\{.*"ID":"7","TTL":"100"\}\}\n$/);
+    expect(ask(c, 'POST', '/v3/lease/keepalive', '{"ID":7}').body).toMatch(
+      /^\{"result":\{.*"ID":"7","TTL":"100"\}\}\n$/,
+    );
   });
 });
 
@@ -144,12 +175,21 @@ describe('auth over the gateway', () => {
   it('lets in with a token, and nobody without', () => {
     const c = alone();
     const post = (path: string, body: object, token = ''): Answer =>
-      ask(c, 'POST', `/v3/${path}`, JSON.stringify(body), token === '' ? [] : [['Authorization', token]]);
+      ask(
+        c,
+        'POST',
+        `/v3/${path}`,
+        JSON.stringify(body),
+        token === '' ? [] : [['Authorization', token]],
+      );
     post('auth/user/add', { name: 'root', password: 'r' });
     post('auth/user/grant', { user: 'root', role: 'root' });
     expect(post('auth/enable', {}).status).toBe(200);
     expect(post('kv/put', { key: 'YQ==' }).body).toContain('etcdserver: user name is empty');
-    const token = /"token":"([^"]+)"/.exec(post('auth/authenticate', { name: 'root', password: 'r' }).body)?.[1] ?? '';
+    const token =
+      /"token":"([^"]+)"/.exec(
+        post('auth/authenticate', { name: 'root', password: 'r' }).body,
+      )?.[1] ?? '';
     expect(token).toMatch(/^[a-zA-Z]{16}\.\d+$/);
     expect(post('kv/put', { key: 'YQ==' }, token).status).toBe(200);
     expect(post('kv/put', { key: 'YQ==' }, 'bogus.1').status).toBe(401);

@@ -12,7 +12,12 @@ function metricsOf(c: TestCluster, i = 0): ReadonlyMap<string, number> {
   const lines = fromUtf8(concatBytes(record.messages))
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'));
-  return new Map(lines.map((line) => [line.slice(0, line.lastIndexOf(' ')), Number(line.slice(line.lastIndexOf(' ') + 1))]));
+  return new Map(
+    lines.map((line) => [
+      line.slice(0, line.lastIndexOf(' ')),
+      Number(line.slice(line.lastIndexOf(' ') + 1)),
+    ]),
+  );
 }
 
 const post = (c: TestCluster, path: string, body: string): void => {
@@ -75,9 +80,15 @@ describe('/metrics', () => {
     const grown = (name: string): number => (after.get(name) ?? 0) - (before.get(name) ?? 0);
     const fsync = 'etcd_disk_wal_fsync_duration_seconds';
     expect(grown(`${fsync}_count`)).toBeGreaterThanOrEqual(5);
-    expect([grown(`${fsync}_bucket{le="0.002"}`), grown(`${fsync}_bucket{le="0.004"}`)]).toEqual([0, grown(`${fsync}_count`)]);
+    expect([grown(`${fsync}_bucket{le="0.002"}`), grown(`${fsync}_bucket{le="0.004"}`)]).toEqual([
+      0,
+      grown(`${fsync}_count`),
+    ]);
     expect(grown(`${fsync}_sum`)).toBeCloseTo(0.003 * grown(`${fsync}_count`));
-    expect([...after.keys()].filter((name) => name.startsWith('etcd_network_peer_sent_bytes_total{To=')).length).toBeGreaterThan(0);
+    expect(
+      [...after.keys()].filter((name) => name.startsWith('etcd_network_peer_sent_bytes_total{To='))
+        .length,
+    ).toBeGreaterThan(0);
   });
 });
 
@@ -109,9 +120,14 @@ describe('what dashboards of 3.5 ask for', () => {
     expect(metrics.get(`grpc_server_handled_total{grpc_code="OK",${labels}`)).toBe(1);
     expect(metrics.get(`grpc_server_handled_total{grpc_code="InvalidArgument",${labels}`)).toBe(1);
     expect(metrics.get(`grpc_server_msg_sent_total{${labels}`)).toBe(1);
-    expect(metrics.get('etcd_server_client_requests_total{client_api_version="3.5",type="stream"}')).toBe(1);
-    expect(metrics.get('etcd_server_apply_duration_seconds_count{op="Put",success="true",version="v3"}')).toBe(1);
-    const streams = 'grpc_method="Watch",grpc_service="etcdserverpb.Watch",grpc_type="bidi_stream"}';
+    expect(
+      metrics.get('etcd_server_client_requests_total{client_api_version="3.5",type="stream"}'),
+    ).toBe(1);
+    expect(
+      metrics.get('etcd_server_apply_duration_seconds_count{op="Put",success="true",version="v3"}'),
+    ).toBe(1);
+    const streams =
+      'grpc_method="Watch",grpc_service="etcdserverpb.Watch",grpc_type="bidi_stream"}';
     expect(metrics.get(`grpc_server_started_total{${streams}`)).toBe(1);
     expect(metrics.has(`grpc_server_handled_total{grpc_code="OK",${streams}`)).toBe(false);
     expect(c.record(watch).end).toBeUndefined();
@@ -119,7 +135,9 @@ describe('what dashboards of 3.5 ask for', () => {
 
   it('has no names that are long gone', () => {
     const names = [...metricsOf(new TestCluster({ nodes: 1 }).boot()).keys()];
-    expect(names.filter((name) => /^etcd_debugging_mvcc_(put|delete|txn|db_total_size)/.test(name))).toEqual([]);
+    expect(
+      names.filter((name) => /^etcd_debugging_mvcc_(put|delete|txn|db_total_size)/.test(name)),
+    ).toEqual([]);
     expect(names).toContain('etcd_mvcc_put_total');
   });
 });
@@ -148,7 +166,8 @@ it('a leader tells which peer it lost, as 3.5.16 does', () => {
   c.kill((c.leader + 1) % 3);
   c.run(500 * MS);
   const metrics = [...metricsOf(c, c.leader)];
-  const values = (name: string): number[] => metrics.flatMap(([key, value]) => (key.startsWith(`etcd_network_${name}`) ? [value] : []));
+  const values = (name: string): number[] =>
+    metrics.flatMap(([key, value]) => (key.startsWith(`etcd_network_${name}`) ? [value] : []));
   expect(new Set(values('active_peers{Local='))).toEqual(new Set([0, 1]));
   expect(values('disconnected_peers_total')).toEqual([1]);
   expect(values('peer_sent_failures_total')[0]).toBeGreaterThan(1);

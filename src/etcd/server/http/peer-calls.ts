@@ -4,14 +4,23 @@
  * empty question at `/leases/internal`), there is an answer here.
  */
 
-import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest, MemberPromoteRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  LeaseKeepAliveRequest,
+  LeaseTimeToLiveRequest,
+  MemberPromoteRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { scanJsonTexts } from '#etcd/api/json/scan.ts';
 import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
-import { framingOf, headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import {
+  framingOf,
+  headerOf,
+  isRefused,
+  type ParsedHttpRequest,
+} from '#etcd/server/responses/http-request.ts';
 import { toApiError } from '#etcd/server/responses/kv-messages.ts';
 import { WRAPPED } from '#etcd/server/responses/peer-calls.ts';
 import { clusterHeader, JSON_TYPE } from '#etcd/server/responses/v2.ts';
@@ -30,19 +39,37 @@ const UNREADABLE = 'error unmarshalling request';
 /** Go's longest duration, s: what is left of a lease at a member that does not lead. */
 const FOREVER_SECONDS = 9_223_372_036n;
 
-const refuse = (server: ServerState, ask: ParsedHttpRequest, status: number, text: string, headers: readonly Header[] = []): void =>
-  sendPlainError(server, ask.item.id, framingOf(ask, status, headers), text, ask.event);
+const refuse = (
+  server: ServerState,
+  ask: ParsedHttpRequest,
+  status: number,
+  text: string,
+  headers: readonly Header[] = [],
+): void => sendPlainError(server, ask.item.id, framingOf(ask, status, headers), text, ask.event);
 
 /** Goes on as a call of that method, which gRPC's checks and counters do not see. */
-function open(server: ServerState, { item, event: cause }: ParsedHttpRequest, method: string): OpenCall {
+function open(
+  server: ServerState,
+  { item, event: cause }: ParsedHttpRequest,
+  method: string,
+): OpenCall {
   const { id, body } = item;
   const event = server.out.emit(
     'request-received',
     { client: id.client, call: id.call, method, key: EMPTY_BYTES, bytes: body.length },
     cause,
   );
-  const token = versionRules(server.config).promotesWithToken ? headerOf(item, 'authorization') : '';
-  const call: OpenCall = { id, method, token, event, halfClosed: true, http: { kind: 'peer', started: false } };
+  const token = versionRules(server.config).promotesWithToken
+    ? headerOf(item, 'authorization')
+    : '';
+  const call: OpenCall = {
+    id,
+    method,
+    token,
+    event,
+    halfClosed: true,
+    http: { kind: 'peer', started: false },
+  };
   server.calls.open(call);
   return call;
 }
@@ -53,7 +80,11 @@ export function servePromotion(server: ServerState, ask: ParsedHttpRequest): voi
   const id = ask.path.slice(PROMOTE_PATH.length);
   if (!/^\d+$/.test(id) || BigInt(id) >= 2n ** 64n)
     return refuse(server, ask, 404, `member ${id} not found in cluster`, [clusterHeader(server)]);
-  memberPromote(server, open(server, ask, ClusterService.MemberPromote.path), MemberPromoteRequest.encode({ ID: BigInt(id) }).finish());
+  memberPromote(
+    server,
+    open(server, ask, ClusterService.MemberPromote.path),
+    MemberPromoteRequest.encode({ ID: BigInt(id) }).finish(),
+  );
 }
 
 /** As Go's own JSON reads it: a name in any case, and a bare whole number. */
@@ -63,7 +94,9 @@ function revisionIn(body: Bytes): number | undefined {
   if (node?.type !== 'object') return node?.type === 'null' ? 0 : undefined;
   const value = node.entries.findLast(([name]) => name.toLowerCase() === 'revision')?.[1];
   if (value === undefined || value.type === 'null') return 0;
-  return value.type === 'number' && /^-?\d{1,19}$/.test(value.text) ? Number(value.text) : undefined;
+  return value.type === 'number' && /^-?\d{1,19}$/.test(value.text)
+    ? Number(value.text)
+    : undefined;
 }
 
 export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
@@ -75,7 +108,8 @@ export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
   const asked = revisionIn(ask.item.body);
   if (asked === undefined) return refuse(server, ask, 400, UNREADABLE);
   const result = hashAt(server, asked);
-  if (result.type !== 'hash') return refuse(server, ask, 400, toApiError(result).message.replace('etcdserver: ', ''));
+  if (result.type !== 'hash')
+    return refuse(server, ask, 400, toApiError(result).message.replace('etcdserver: ', ''));
   const revision = server.machine.kv.currentRevision;
   const body = JSON.stringify({
     header: { revision },
@@ -83,12 +117,19 @@ export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
     compact_revision: result.compactRevision || undefined,
     hash_revision: hasStorageVersion ? asked || revision : undefined,
   });
-  sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]), body, ask.event);
+  sendWhole(
+    server,
+    ask.item.id,
+    framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]),
+    body,
+    ask.event,
+  );
 }
 
 function questionIn({ path, item }: ParsedHttpRequest): LeaseQuestion | undefined {
   try {
-    if (path === '/leases') return { type: 'renew', id: LeaseKeepAliveRequest.decode(item.body).ID };
+    if (path === '/leases')
+      return { type: 'renew', id: LeaseKeepAliveRequest.decode(item.body).ID };
     const reader = new BinaryReader(item.body);
     if (reader.uint32() !== WRAPPED) return undefined;
     const { ID, keys } = LeaseTimeToLiveRequest.decode(reader.bytes());
@@ -105,12 +146,22 @@ export function serveLease(server: ServerState, ask: ParsedHttpRequest): void {
   const question = questionIn(ask);
   if (question === undefined) return refuse(server, ask, 400, UNREADABLE);
   const { lessor } = server.machine;
-  if (question.type === 'renew' && !lessor.isPrimary) return refuse(server, ask, 400, NOT_PRIMARY.message);
+  if (question.type === 'renew' && !lessor.isPrimary)
+    return refuse(server, ask, 400, NOT_PRIMARY.message);
   const lease = lessor.get(leaseId(question.id));
   if (!lessor.isPrimary && lease !== undefined && versionRules(server.config).confirmsLeadership)
     return refuse(server, ask, 500, NOT_PRIMARY.message);
-  const { id, event } = open(server, ask, (question.type === 'renew' ? LeaseService.LeaseKeepAlive : LeaseService.LeaseTimeToLive).path);
+  const { id, event } = open(
+    server,
+    ask,
+    (question.type === 'renew' ? LeaseService.LeaseKeepAlive : LeaseService.LeaseTimeToLive).path,
+  );
   if (lessor.isPrimary) return answerOwn(server, id, question, event);
   const keys = question.type === 'remaining' && question.withKeys ? (lease?.keys ?? []) : [];
-  tellClient(server, id, { type: 'remaining', id: question.id, ttl: FOREVER_SECONDS, granted: lease?.ttl ?? 0n, keys }, event);
+  tellClient(
+    server,
+    id,
+    { type: 'remaining', id: question.id, ttl: FOREVER_SECONDS, granted: lease?.ttl ?? 0n, keys },
+    event,
+  );
 }

@@ -4,14 +4,27 @@
  */
 
 import { rfc3339 } from '#etcd/v2store/event.ts';
-import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import {
+  framingOf,
+  isRefused,
+  type ParsedHttpRequest,
+} from '#etcd/server/responses/http-request.ts';
 import { sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { serverVersion, storageVersion, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  serverVersion,
+  storageVersion,
+  type ServerState,
+} from '#etcd/server/state/server-state.ts';
 import { sendMembers } from '#etcd/server/responses/peer-calls.ts';
-import { PROMOTE_PATH, serveHash, serveLease, servePromotion } from '#etcd/server/http/peer-calls.ts';
+import {
+  PROMOTE_PATH,
+  serveHash,
+  serveLease,
+  servePromotion,
+} from '#etcd/server/http/peer-calls.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 
 export const notFound = (server: ServerState, ask: ParsedHttpRequest): void =>
@@ -19,15 +32,29 @@ export const notFound = (server: ServerState, ask: ParsedHttpRequest): void =>
 
 export function serveVersion(server: ServerState, ask: ParsedHttpRequest): void {
   if (isRefused(server, ask, 'GET')) return;
-  const storage = versionRules(server.config).hasStorageVersion ? `,"storage":"${storageVersion(server) ?? 'unknown'}"` : '';
+  const storage = versionRules(server.config).hasStorageVersion
+    ? `,"storage":"${storageVersion(server) ?? 'unknown'}"`
+    : '';
   const body = `{"etcdserver":"${serverVersion(server)}","etcdcluster":"${server.machine.cluster.version ?? 'not_decided'}"${storage}}`;
-  sendWhole(server, ask.item.id, framingOf(ask, 200, [['Content-Type', 'application/json']]), body, ask.event);
+  sendWhole(
+    server,
+    ask.item.id,
+    framingOf(ask, 200, [['Content-Type', 'application/json']]),
+    body,
+    ask.event,
+  );
 }
 
 export function servePeer(server: ServerState, ask: ParsedHttpRequest): void {
   if (ask.path === '/version') serveVersion(server, ask);
   else if (ask.path === '/members') {
-    if (!isRefused(server, ask, 'GET')) sendMembers(server, ask.item.id, server.machine.cluster.list().map(toMemberMessage), ask.event);
+    if (!isRefused(server, ask, 'GET'))
+      sendMembers(
+        server,
+        ask.item.id,
+        server.machine.cluster.list().map(toMemberMessage),
+        ask.event,
+      );
   } else if (ask.path === '/members/hashkv') serveHash(server, ask);
   else if (ask.path.startsWith(PROMOTE_PATH)) servePromotion(server, ask);
   else if (ask.path === '/leases' || ask.path === '/leases/internal') serveLease(server, ask);
@@ -42,11 +69,18 @@ function serveOthers(server: ServerState, ask: ParsedHttpRequest): void {
     sendPlainError(server, item.id, framingOf(ask, status, headers), text, event);
   if (path === '/raft/probing') {
     const body = `{"OK":true,"Now":"${rfc3339(wallNanos(server))}"}\n`;
-    sendWhole(server, item.id, { ...framingOf(ask, 200), detected: 'text/plain; charset=utf-8' }, body, event);
+    sendWhole(
+      server,
+      item.id,
+      { ...framingOf(ask, 200), detected: 'text/plain; charset=utf-8' },
+      body,
+      event,
+    );
   } else if (path === '/raft' || path === '/raft/snapshot') {
     if (!isRefused(server, ask, 'POST')) refuse(412, [own], 'incompatible version');
   } else if (path.startsWith('/raft/stream/')) {
-    if (!isRefused(server, ask, 'GET')) refuse(412, [own, ['X-Server-Version', serverVersion(server)]], 'incompatible version');
+    if (!isRefused(server, ask, 'GET'))
+      refuse(412, [own, ['X-Server-Version', serverVersion(server)]], 'incompatible version');
   } else if (path === '/downgrade/enabled' && versionRules(server.config).hasProbes) {
     if (!isRefused(server, ask, 'GET'))
       sendWhole(

@@ -13,9 +13,21 @@ import { goJsonString } from '#etcd/api/json/encode.ts';
 import { scanJson } from '#etcd/api/json/scan.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { decodePath, encodePath } from '#etcd/v2store/form.ts';
-import { framingOf, headerOf, isRefused, type ParsedHttpRequest, type HttpItem } from '#etcd/server/responses/http-request.ts';
+import {
+  framingOf,
+  headerOf,
+  isRefused,
+  type ParsedHttpRequest,
+  type HttpItem,
+} from '#etcd/server/responses/http-request.ts';
 import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
-import { sendHead, sendPlainError, sendWhole, type Framing, type Header } from '#etcd/server/responses/http-head.ts';
+import {
+  sendHead,
+  sendPlainError,
+  sendWhole,
+  type Framing,
+  type Header,
+} from '#etcd/server/responses/http-head.ts';
 import { metricsText } from '#etcd/server/http/metrics.ts';
 import { notFound, servePeer, serveVersion } from '#etcd/server/http/peer-port.ts';
 import { probeChecks, serveHealth, serveProbe } from '#etcd/server/http/health.ts';
@@ -53,7 +65,9 @@ export function onHttp(server: ServerState, item: HttpItem): void {
     return;
   }
   const clean = cleanPath(path);
-  const isFolder = ask.isPeer ? path === '/members/promote' || path === '/raft/stream' : path === '/v3';
+  const isFolder = ask.isPeer
+    ? path === '/members/promote' || path === '/raft/stream'
+    : path === '/v3';
   if (clean !== path || isFolder) redirect(server, ask, clean === path ? `${path}/` : clean);
   else if (ask.isPeer) servePeer(server, ask);
   else if (cameTo(server, item, metricsUrlsOf(server.config))) serveMonitoring(server, ask, true);
@@ -65,7 +79,11 @@ function cameTo(server: ServerState, item: HttpItem, urls: readonly string[]): b
   const host = headerOf(item, 'host');
   const portOf = (text: string): string => /:(\d+)\/*$/.exec(text)?.[1] ?? '';
   const port = portOf(host);
-  return port !== '' && urls.some((url) => portOf(url) === port) && !server.config.clientUrls.some((url) => portOf(url) === port);
+  return (
+    port !== '' &&
+    urls.some((url) => portOf(url) === port) &&
+    !server.config.clientUrls.some((url) => portOf(url) === port)
+  );
 }
 
 /** A path without empty, `.` and `..` segments, as Go's mux wants it. */
@@ -81,7 +99,10 @@ function cleanPath(path: string): string {
 function redirect(server: ServerState, ask: ParsedHttpRequest, to: string): void {
   const location = `${encodePath(to)}${ask.query}`;
   const isRead = ask.item.method === 'GET' || ask.item.method === 'HEAD';
-  const headers: readonly Header[] = [...(isRead ? [['Content-Type', 'text/html; charset=utf-8'] as const] : []), ['Location', location]];
+  const headers: readonly Header[] = [
+    ...(isRead ? [['Content-Type', 'text/html; charset=utf-8'] as const] : []),
+    ['Location', location],
+  ];
   const href = location.replaceAll('&', '&amp;').replaceAll('"', '&#34;').replaceAll('<', '&lt;');
   const body = isRead ? `<a href="${href}">Moved Permanently</a>.\n\n` : '';
   sendWhole(server, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
@@ -109,14 +130,21 @@ function serveClient(server: ServerState, ask: ParsedHttpRequest): void {
     if (!isRefused(server, ask, 'PUT')) serveLogLevel(server, ask);
   } else if (path === '/debug/vars') {
     const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(server)}\n}\n`;
-    sendWhole(server, item.id, framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]), body, event);
+    sendWhole(
+      server,
+      item.id,
+      framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]),
+      body,
+      event,
+    );
   } else serveMonitoring(server, ask, !servesV2(server.config));
 }
 
 /** Health and metrics: all that a port of `--listen-metrics-urls` has. */
 function serveMonitoring(server: ServerState, ask: ParsedHttpRequest, withProbes: boolean): void {
   const { path, item, event } = ask;
-  const checks = withProbes && versionRules(server.config).hasProbes ? probeChecks(server, path) : undefined;
+  const checks =
+    withProbes && versionRules(server.config).hasProbes ? probeChecks(server, path) : undefined;
   if (path === '/health') {
     if (!isRefused(server, ask, 'GET')) serveHealth(server, item.id, ask.query, event);
   } else if (checks !== undefined) {
@@ -134,13 +162,20 @@ const ROLE_NAMES = {
   candidate: 'StateCandidate',
   'pre-candidate': 'StatePreCandidate',
 } as const;
-const FLOW_NAMES = { probe: 'StateProbe', replicate: 'StateReplicate', snapshot: 'StateSnapshot' } as const;
+const FLOW_NAMES = {
+  probe: 'StateProbe',
+  replicate: 'StateReplicate',
+  snapshot: 'StateSnapshot',
+} as const;
 
 /** As etcd's Raft library writes it. */
 function raftStatus(server: ServerState): string {
-  const { id, term, vote, commit, lead, role, applied, progressById, transferee } = basicStatusOf(coreOf(server));
+  const { id, term, vote, commit, lead, role, applied, progressById, transferee } = basicStatusOf(
+    coreOf(server),
+  );
   const progress = [...progressById].map(
-    ([peer, { match, next, state }]) => `"${formatId(peer)}":{"match":${match},"next":${next},"state":"${FLOW_NAMES[state]}"}`,
+    ([peer, { match, next, state }]) =>
+      `"${formatId(peer)}":{"match":${match},"next":${next},"state":"${FLOW_NAMES[state]}"}`,
   );
   return (
     `{"id":"${formatId(id)}","term":${term},"vote":"${formatId(vote)}","commit":${commit},"lead":"${formatId(lead)}",` +
@@ -153,10 +188,21 @@ function serveLogLevel(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, event } = ask;
   const scanned = scanJson(fromUtf8(item.body));
   const refuse = (message: string): void =>
-    sendWhole(server, item.id, framingOf(ask, 400, [['Content-Type', 'application/json']]), `{"message":${goJsonString(message)}}`, event);
+    sendWhole(
+      server,
+      item.id,
+      framingOf(ask, 400, [['Content-Type', 'application/json']]),
+      `{"message":${goJsonString(message)}}`,
+      event,
+    );
   const node = scanned.type === 'ok' ? scanned.node : undefined;
-  const level = node?.type === 'object' ? node.entries.findLast(([name]) => name.toLowerCase() === 'level')?.[1] : undefined;
-  const isRead = node?.type === 'null' || (node?.type === 'object' && [undefined, 'null', 'string'].includes(level?.type));
+  const level =
+    node?.type === 'object'
+      ? node.entries.findLast(([name]) => name.toLowerCase() === 'level')?.[1]
+      : undefined;
+  const isRead =
+    node?.type === 'null' ||
+    (node?.type === 'object' && [undefined, 'null', 'string'].includes(level?.type));
   if (!isRead) {
     refuse('Invalid json body');
     return;
@@ -170,10 +216,18 @@ const LOG_LEVELS = /^(?:c|critical|[0-5]|e|error|w|warning|n|notice|i|info|d|deb
 
 /** A number of hours, minutes, seconds, milli-, micro- or nanoseconds, as gRPC writes it. */
 const GRPC_TIMEOUT = /^[-+]?\d{1,18}[HMSmun]$/;
-const UNIT_MICROS: Readonly<Record<string, number>> = { H: 3.6e9, M: 6e7, S: 1e6, m: 1000, u: 1, n: 0.001 };
+const UNIT_MICROS: Readonly<Record<string, number>> = {
+  H: 3.6e9,
+  M: 6e7,
+  S: 1e6,
+  m: 1000,
+  u: 1,
+  n: 0.001,
+};
 
 /** A certificate's name is nothing to the gateway, which asks the server in its own. */
-const NAMELESS = 'CommonName of client sending a request against gateway will be ignored and not used as expected';
+const NAMELESS =
+  'CommonName of client sending a request against gateway will be ignored and not used as expected';
 
 function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, path } = ask;
@@ -181,32 +235,45 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
     sendPlainError(server, item.id, framingOf(ask, 400), NAMELESS, ask.event);
     return;
   }
-  const isNewer = !versionRules(server.config).hasNewMethods && /\/(auth\/status|maintenance\/(?:downgrade|hashkv))$/.test(path);
+  const isNewer =
+    !versionRules(server.config).hasNewMethods &&
+    /\/(auth\/status|maintenance\/(?:downgrade|hashkv))$/.test(path);
   const method = isNewer ? undefined : gatewayMethod(path);
   const hasPlainErrors = !isGateway2(gatewayOf(server.config));
   if (method === undefined) {
-    if (hasPlainErrors) sendPlainError(server, item.id, framingOf(ask, 404), 'Not Found', ask.event);
+    if (hasPlainErrors)
+      sendPlainError(server, item.id, framingOf(ask, 404), 'Not Found', ask.event);
     else refuseCall(server, ask, { code: Code.NotFound, message: 'Not Found' });
     return;
   }
   // The gateway's way around clients that can only send forms: it reads the form for itself, so that a POST of one has
   // no body.
-  const isForm = item.method === 'POST' && headerOf(item, 'content-type') === 'application/x-www-form-urlencoded';
+  const isForm =
+    item.method === 'POST' &&
+    headerOf(item, 'content-type') === 'application/x-www-form-urlencoded';
   const override = isForm ? headerOf(item, 'x-http-method-override').toUpperCase() : '';
   if (item.method !== 'POST' || (override !== '' && override !== 'POST')) {
-    if (hasPlainErrors) sendPlainError(server, item.id, framingOf(ask, 405), 'Method Not Allowed', ask.event);
+    if (hasPlainErrors)
+      sendPlainError(server, item.id, framingOf(ask, 405), 'Method Not Allowed', ask.event);
     else refuseCall(server, ask, { code: Code.Unimplemented, message: 'Method Not Allowed' });
     return;
   }
   const timeout = headerOf(item, 'grpc-timeout');
   if (timeout !== '' && !GRPC_TIMEOUT.test(timeout)) {
-    refuseCall(server, ask, { code: Code.InvalidArgument, message: `invalid grpc-timeout: ${timeout}` });
+    refuseCall(server, ask, {
+      code: Code.InvalidArgument,
+      message: `invalid grpc-timeout: ${timeout}`,
+    });
     return;
   }
   // 0 is no limit.
   const micros = Number(timeout.slice(0, -1)) * (UNIT_MICROS[timeout.slice(-1)] ?? 0);
   if (micros !== 0 && micros < 1) return refuseCall(server, ask, DEADLINE_EXCEEDED);
-  openGatewayCall(server, override === '' ? ask : { ...ask, item: { ...item, body: EMPTY_BYTES } }, method);
+  openGatewayCall(
+    server,
+    override === '' ? ask : { ...ask, item: { ...item, body: EMPTY_BYTES } },
+    method,
+  );
   const deadline = server.out.now + Math.ceil(micros);
   if (micros > 0 && Number.isSafeInteger(deadline)) server.calls.limit(item.id, simTime(deadline));
 }
@@ -236,9 +303,16 @@ function jsonValues(text: string): readonly string[] {
 }
 
 /** The gateway's own refusal, before there is a call. */
-function refuseCall(server: ServerState, { item, event }: ParsedHttpRequest, error: Pick<ApiError, 'code' | 'message'>): void {
+function refuseCall(
+  server: ServerState,
+  { item, event }: ParsedHttpRequest,
+  error: Pick<ApiError, 'code' | 'message'>,
+): void {
   const gateway = gatewayOf(server.config);
-  const framing: Framing = { status: gatewayStatus(error.code, gateway), headers: [['Content-Type', 'application/json']] };
+  const framing: Framing = {
+    status: gatewayStatus(error.code, gateway),
+    headers: [['Content-Type', 'application/json']],
+  };
   sendWhole(server, item.id, framing, errorBody(error, gateway), event);
 }
 
@@ -250,16 +324,24 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   const gateway = gatewayOf(server.config);
   const isNewer = isGateway2(gateway);
   const read = (type: string, json: string): DecodeResult =>
-    isNewer ? messageFromProtoJson(type, json, gateway === '3.5 of Debian') : messageFromJson(type, json);
+    isNewer
+      ? messageFromProtoJson(type, json, gateway === '3.5 of Debian')
+      : messageFromJson(type, json);
   const decoded = read(method.requestType, first);
   // The newer gateway opens a stream of two directions before it reads, and goes on without what it cannot read.
   const isPassedOver = isNewer && method.kind === 'bidi' && decoded.type === 'error';
   if (decoded.type === 'error' && !isPassedOver) {
-    const error = { code: isStream && !isNewer ? Code.Unknown : Code.InvalidArgument, message: decoded.message };
+    const error = {
+      code: isStream && !isNewer ? Code.Unknown : Code.InvalidArgument,
+      message: decoded.message,
+    };
     refuseCall(server, ask, error);
     return;
   }
-  const token = headerOf(item, 'grpc-metadata-token') || headerOf(item, 'authorization') || headerOf(item, 'grpc-metadata-authorization');
+  const token =
+    headerOf(item, 'grpc-metadata-token') ||
+    headerOf(item, 'authorization') ||
+    headerOf(item, 'grpc-metadata-authorization');
   const isUnsaid = decoded.type === 'error' || (isStream && first.trim() === '');
   const body = isUnsaid ? EMPTY_BYTES : method.request.encode(decoded.message).finish();
   const trailers = isNewer && /trailers/i.test(headerOf(item, 'te')) ? { takesTrailers: true } : {};
@@ -267,15 +349,34 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   // What says nothing but defaults is empty on the wire, and still is a message.
   const isEmptyMessage = method.kind === 'bidi' && body.length === 0 && !isUnsaid;
   const requireLeader = headerOf(item, 'grpc-metadata-hasleader') === 'true';
-  openCall(server, { type: 'call', id: item.id, method: method.path, body, token, requireLeader, cause: item.cause }, http);
-  if (isEmptyMessage) onClientItem(server, { type: 'call-message', id: item.id, body, cause: event });
+  openCall(
+    server,
+    {
+      type: 'call',
+      id: item.id,
+      method: method.path,
+      body,
+      token,
+      requireLeader,
+      cause: item.cause,
+    },
+    http,
+  );
+  if (isEmptyMessage)
+    onClientItem(server, { type: 'call-message', id: item.id, body, cause: event });
   for (const value of isPassedOver ? [] : more) {
     const next = read(method.requestType, value);
     if (next.type === 'error') break; // the gateway stops reading there, and the stream goes on
-    onClientItem(server, { type: 'call-message', id: item.id, body: method.request.encode(next.message).finish(), cause: event });
+    onClientItem(server, {
+      type: 'call-message',
+      id: item.id,
+      body: method.request.encode(next.message).finish(),
+      cause: event,
+    });
   }
   // The gateway has sent all that it has to say.
-  if (method === LeaseService.LeaseKeepAlive) onClientItem(server, { type: 'call-half-close', id: item.id, cause: event });
+  if (method === LeaseService.LeaseKeepAlive)
+    onClientItem(server, { type: 'call-half-close', id: item.id, cause: event });
 }
 
 /** Takes up what came before this member served. */
@@ -283,7 +384,12 @@ export function releaseHeld(server: ServerState): void {
   if (!server.loop.isServing || server.held.length === 0) return;
   for (const item of server.held.splice(0)) {
     if (item.type === 'http') onHttp(server, item);
-    else if (item.type === 'call' || item.type === 'call-message' || item.type === 'call-half-close' || item.type === 'call-cancel')
+    else if (
+      item.type === 'call' ||
+      item.type === 'call-message' ||
+      item.type === 'call-half-close' ||
+      item.type === 'call-cancel'
+    )
       onClientItem(server, item);
   }
 }

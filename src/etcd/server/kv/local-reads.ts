@@ -3,7 +3,12 @@
  * members.
  */
 
-import { RangeRequest, TxnRequest, type Member as MemberMessage, type RangeResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  RangeRequest,
+  TxnRequest,
+  type Member as MemberMessage,
+  type RangeResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { AuthService, ClusterService, KVService } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
@@ -29,13 +34,22 @@ export function serveRead(server: ServerState, read: CallRead): void {
       if (isHeldUp(server, read)) return;
       const request = RangeRequest.decode(body);
       const refusal =
-        call.http?.kind === 'health' || call.http?.kind === 'probe' ? undefined : refuseRead(server, call, { range: request });
+        call.http?.kind === 'health' || call.http?.kind === 'probe'
+          ? undefined
+          : refuseRead(server, call, { range: request });
       if (refusal !== undefined) return fail(server, id, refusal, cause);
       server.metrics.add('ranges');
       const result = rangeIn(server.machine.kv, request);
       server.metrics.worked('Range', result.ok, server.out.now - read.since);
       warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
-      if (result.ok) answer(server, id, KVService.Range, spoiltIfBroken(server, request, result.response, id), cause);
+      if (result.ok)
+        answer(
+          server,
+          id,
+          KVService.Range,
+          spoiltIfBroken(server, request, result.response, id),
+          cause,
+        );
       else fail(server, id, result.error, cause);
       return;
     }
@@ -61,7 +75,12 @@ export function serveRead(server: ServerState, read: CallRead): void {
   }
 }
 
-const spoiltIfBroken = (server: ServerState, request: RangeRequest, response: RangeResponse, id: CallId): RangeResponse =>
+const spoiltIfBroken = (
+  server: ServerState,
+  request: RangeRequest,
+  response: RangeResponse,
+  id: CallId,
+): RangeResponse =>
   server.config.broken.length === 0 ? response : spoiltRange(server, request, response, id.call);
 
 /** While the backend is busy a read waits (apply/queue.ts). */
@@ -81,5 +100,11 @@ export const toMemberMessage = (member: ClusterMember): MemberMessage => ({
 
 export function answerMembers(server: ServerState, id: CallId, cause: EventId): void {
   const members = server.machine.cluster.list().map(toMemberMessage);
-  answer(server, id, ClusterService.MemberList, { header: headerWithoutRevision(server), members }, cause);
+  answer(
+    server,
+    id,
+    ClusterService.MemberList,
+    { header: headerWithoutRevision(server), members },
+    cause,
+  );
 }

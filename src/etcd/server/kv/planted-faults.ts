@@ -4,7 +4,12 @@
  * in a real run.
  */
 
-import type { RangeRequest, RangeResponse, ResponseHeader, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import type {
+  RangeRequest,
+  RangeResponse,
+  ResponseHeader,
+  WatchResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
@@ -19,11 +24,15 @@ export function spoiltWatch(server: ServerState, answer: Answer): readonly Answe
   const revision = Number(answer.header?.revision ?? 0n);
   const { events } = answer;
   if (events.length === 0)
-    return isRuleDisabled(server.config, 'watch-early-bookmark') ? [{ ...answer, header: laterBy(answer.header, 5n) }] : [answer];
+    return isRuleDisabled(server.config, 'watch-early-bookmark')
+      ? [{ ...answer, header: laterBy(answer.header, 5n) }]
+      : [answer];
   if (isRuleDisabled(server.config, 'watch-lose') && revision % 7 === 0) return [];
   if (isRuleDisabled(server.config, 'watch-repeat') && revision % 5 === 0) return [answer, answer];
-  if (isRuleDisabled(server.config, 'watch-reorder')) return [{ ...answer, events: [...events, ...earlierEvents(server, revision - 1)] }];
-  if (isRuleDisabled(server.config, 'watch-split')) return events.map((event) => ({ ...answer, events: [event] }));
+  if (isRuleDisabled(server.config, 'watch-reorder'))
+    return [{ ...answer, events: [...events, ...earlierEvents(server, revision - 1)] }];
+  if (isRuleDisabled(server.config, 'watch-split'))
+    return events.map((event) => ({ ...answer, events: [event] }));
   if (isRuleDisabled(server.config, 'watch-wrong-prev'))
     return [{ ...answer, events: events.map((event) => ({ ...event, prevKv: event.kv })) }];
   if (isRuleDisabled(server.config, 'watch-wrong-create')) {
@@ -40,19 +49,30 @@ const laterBy = (header: ResponseHeader | undefined, by: bigint): ResponseHeader
   header === undefined ? undefined : { ...header, revision: header.revision + by };
 
 const earlierEvents = ({ machine: { kv } }: ServerState, revision: number) =>
-  kv
-    .changesBetween(revision, revision)
-    .map((change) =>
-      toEventMessage({ type: change.tombstone ? 'delete' : 'put', kv: change.tombstone ? { ...change, value: EMPTY_BYTES } : change }),
-    );
+  kv.changesBetween(revision, revision).map((change) =>
+    toEventMessage({
+      type: change.tombstone ? 'delete' : 'put',
+      kv: change.tombstone ? { ...change, value: EMPTY_BYTES } : change,
+    }),
+  );
 
 /** What is answered in the place of a range: another value, or what was true some revisions ago. */
-export function spoiltRange(server: ServerState, request: RangeRequest, response: RangeResponse, call: number): RangeResponse {
+export function spoiltRange(
+  server: ServerState,
+  request: RangeRequest,
+  response: RangeResponse,
+  call: number,
+): RangeResponse {
   if (isRuleDisabled(server.config, 'read-other-value'))
     return { ...response, kvs: response.kvs.map((kv) => ({ ...kv, value: utf8('rotten') })) };
   const { kv } = server.machine;
   const past = Math.max(1, kv.compactRevision + 1, kv.currentRevision - STALE_BY);
-  if (!isRuleDisabled(server.config, 'revision-back') || !request.serializable || request.revision !== 0n || call % 2 === 0)
+  if (
+    !isRuleDisabled(server.config, 'revision-back') ||
+    !request.serializable ||
+    request.revision !== 0n ||
+    call % 2 === 0
+  )
     return response;
   const stale = rangeIn(kv, { ...request, revision: BigInt(past) });
   const header = {
@@ -86,7 +106,8 @@ export function rotHistory(server: ServerState): void {
   if (!isRuleDisabled(server.config, 'rot-history') || !server.config.name.endsWith('2')) return;
   const { kv } = server.machine;
   const [old] = kv.changesBetween(kv.currentRevision - ROT_AGE, kv.currentRevision - ROT_AGE);
-  if (old === undefined || old.tombstone || (kv.get(old.key)?.modRevision ?? 0) === old.modRevision) return;
+  if (old === undefined || old.tombstone || (kv.get(old.key)?.modRevision ?? 0) === old.modRevision)
+    return;
   const rotten: Partial<StoredRevision> = { value: utf8('rotten') };
   Object.assign(old, rotten); // the record in the store itself
   kv.size.altered(old);

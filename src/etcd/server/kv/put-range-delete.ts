@@ -4,7 +4,14 @@
  */
 
 import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
-import type { DeleteRangeRequest, DeleteRangeResponse, PutRequest, PutResponse, RangeRequest, RangeResponse } from '#etcd/api/gen/rpc.ts';
+import type {
+  DeleteRangeRequest,
+  DeleteRangeResponse,
+  PutRequest,
+  PutResponse,
+  RangeRequest,
+  RangeResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { leaseId, type LeaseId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -12,7 +19,13 @@ import type { MvccError } from '#etcd/mvcc/errors.ts';
 import type { RangeRequest as EngineRange, RangeResult } from '#etcd/mvcc/range.ts';
 import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
-import { revisionHeader, toApiError, toEngineRange, toKeyValueMessage, toRangeResponse } from '#etcd/server/responses/kv-messages.ts';
+import {
+  revisionHeader,
+  toApiError,
+  toEngineRange,
+  toKeyValueMessage,
+  toRangeResponse,
+} from '#etcd/server/responses/kv-messages.ts';
 
 /** The part of the lessor that writes need. */
 export interface LeaseLookup {
@@ -30,18 +43,26 @@ const current = (view: ReadView, key: Bytes): KeyValue | undefined => {
 };
 
 const refuseMissingKey = (view: ReadView, r: PutRequest): ApiError | undefined =>
-  (r.ignoreValue || r.ignoreLease) && current(view, r.key) === undefined ? ERRORS.KeyNotFound : undefined;
+  (r.ignoreValue || r.ignoreLease) && current(view, r.key) === undefined
+    ? ERRORS.KeyNotFound
+    : undefined;
 
 const refuseMissingLease = (r: PutRequest, leases: LeaseLookup): ApiError | undefined =>
   r.lease !== 0n && !leases.has(leaseId(r.lease)) ? ERRORS.LeaseNotFound : undefined;
 
 /** Why a put cannot be done now. Of two reasons etcd names the lease. */
-export const refusePut = (view: ReadView, r: PutRequest, leases: LeaseLookup): ApiError | undefined =>
-  refuseMissingLease(r, leases) ?? refuseMissingKey(view, r);
+export const refusePut = (
+  view: ReadView,
+  r: PutRequest,
+  leases: LeaseLookup,
+): ApiError | undefined => refuseMissingLease(r, leases) ?? refuseMissingKey(view, r);
 
 /** The same for a put in a transaction, where etcd names the key. */
-export const refusePutInTxn = (view: ReadView, r: PutRequest, leases: LeaseLookup): ApiError | undefined =>
-  refuseMissingKey(view, r) ?? refuseMissingLease(r, leases);
+export const refusePutInTxn = (
+  view: ReadView,
+  r: PutRequest,
+  leases: LeaseLookup,
+): ApiError | undefined => refuseMissingKey(view, r) ?? refuseMissingLease(r, leases);
 
 /** Puts a key in an open transaction that {@link refusePut} let through. */
 export function putIn(txn: WriteTxn, r: PutRequest): PutResponse {
@@ -49,13 +70,20 @@ export function putIn(txn: WriteTxn, r: PutRequest): PutResponse {
   const value = r.ignoreValue && before !== undefined ? before.value : r.value;
   const lease = r.ignoreLease && before !== undefined ? before.lease : leaseId(r.lease);
   const old = txn.put(r.key, value, lease);
-  return { header: revisionHeader(txn.revision), prevKv: r.prevKv && old !== undefined ? toKeyValueMessage(old) : undefined };
+  return {
+    header: revisionHeader(txn.revision),
+    prevKv: r.prevKv && old !== undefined ? toKeyValueMessage(old) : undefined,
+  };
 }
 
 /** Deletes an interval in an open transaction. */
 export function deleteIn(txn: WriteTxn, r: DeleteRangeRequest): DeleteRangeResponse {
   const old = txn.deleteRange(r.key, r.rangeEnd);
-  return { header: revisionHeader(txn.revision), deleted: BigInt(old.length), prevKvs: r.prevKv ? old.map(toKeyValueMessage) : [] };
+  return {
+    header: revisionHeader(txn.revision),
+    deleted: BigInt(old.length),
+    prevKvs: r.prevKv ? old.map(toKeyValueMessage) : [],
+  };
 }
 
 export function rangeIn(view: ReadView, r: RangeRequest): Applied<RangeResponse> {

@@ -26,13 +26,18 @@ export const READ_INDEX_RETRY_MICROS = 500_000;
 /** Big-endian, where the codec is little-endian. */
 const contextOf = (requestId: bigint): Bytes => new Writer(8).u64(requestId).finish().toReversed();
 
-const requestOf = (context: Bytes): bigint => (context.length === 8 ? new Reader(context.toReversed()).u64() : 0n);
+const requestOf = (context: Bytes): bigint =>
+  context.length === 8 ? new Reader(context.toReversed()).u64() : 0n;
 
 /** A call joins the next round. */
 export function requestRead(server: ServerState, call: CallId, body: Bytes, cause: EventId): void {
   const { reads } = server;
   const request = reads.nextRequestId;
-  const event = server.out.emit('read-waiting', { client: call.client, call: call.call, request }, cause);
+  const event = server.out.emit(
+    'read-waiting',
+    { client: call.client, call: call.call, request },
+    cause,
+  );
   reads.next.push({ type: 'call', call, body: body.slice(), event, since: server.out.now });
 }
 
@@ -63,11 +68,19 @@ export function onReadState(server: ServerState, state: ReadState, cause: EventI
   const { reads } = server;
   const { phase } = reads;
   const requestId = requestOf(state.context);
-  const event = server.out.emit('read-confirmed', { request: requestId, index: state.index }, cause);
+  const event = server.out.emit(
+    'read-confirmed',
+    { request: requestId, index: state.index },
+    cause,
+  );
   if (phase.type !== 'asking') return;
   if (phase.requestId !== requestId) {
     server.metrics.add('slowReadIndexes');
-    server.out.log('read-index-stale', { 'sent-request-id': formatId(phase.requestId), 'received-request-id': formatId(requestId) }, event);
+    server.out.log(
+      'read-index-stale',
+      { 'sent-request-id': formatId(phase.requestId), 'received-request-id': formatId(requestId) },
+      event,
+    );
     return;
   }
   reads.phase = { type: 'applying', requestId, index: state.index, event, batch: phase.batch };
@@ -87,9 +100,13 @@ function onConfirmed(server: ServerState, read: PendingRead, event: EventId): vo
     case 'call':
       return serveRead(server, { ...read, event });
     case 'revoke':
-      return stillLeads(server, event) ? revoke(server, read.leases, event) : ignoreRevoke(server, event);
+      return stillLeads(server, event)
+        ? revoke(server, read.leases, event)
+        : ignoreRevoke(server, event);
     case 'renew':
-      return stillLeads(server, event) ? renewAsLeader(server, read.call, read.lease, event) : refuseRenewal(server, read.call, event);
+      return stillLeads(server, event)
+        ? renewAsLeader(server, read.call, read.lease, event)
+        : refuseRenewal(server, read.call, event);
   }
 }
 
@@ -117,7 +134,11 @@ export function onReadTimers(server: ServerState, cause: EventId): void {
     server.out.log('read-index-timeout', { timeout: '7s' }, cause);
     failRound(server, phase.batch, ERRORS.Timeout, cause);
   } else if (now >= phase.retryAt) {
-    server.out.log('read-index-retry', { 'sent-request-id': formatId(phase.requestId), 'retry-timeout': '500ms' }, cause);
+    server.out.log(
+      'read-index-retry',
+      { 'sent-request-id': formatId(phase.requestId), 'retry-timeout': '500ms' },
+      cause,
+    );
     server.raft.readIndex(contextOf(phase.requestId));
     server.reads.phase = { ...phase, retryAt: simTime(now + READ_INDEX_RETRY_MICROS) };
   }
@@ -134,17 +155,28 @@ function endRound(server: ServerState): void {
   server.reads.nextRequestId = server.ids.next();
 }
 
-function failRound(server: ServerState, batch: readonly PendingRead[], error: ApiError, cause: EventId): void {
+function failRound(
+  server: ServerState,
+  batch: readonly PendingRead[],
+  error: ApiError,
+  cause: EventId,
+): void {
   endRound(server);
   for (const read of batch) onUnconfirmed(server, read, error, cause);
 }
 
-function onUnconfirmed(server: ServerState, read: PendingRead, error: ApiError, cause: EventId): void {
+function onUnconfirmed(
+  server: ServerState,
+  read: PendingRead,
+  error: ApiError,
+  cause: EventId,
+): void {
   if (read.type !== 'call') logLeadershipUnknown(server, error.message, cause);
   switch (read.type) {
     case 'call': {
       const method = server.calls.get(read.call)?.method;
-      if (method !== undefined) warnOfSlowRead(server, read.since, { method, body: read.body }, { error }, cause);
+      if (method !== undefined)
+        warnOfSlowRead(server, read.since, { method, body: read.body }, { error }, cause);
       return fail(server, read.call, error, cause);
     }
     case 'revoke':

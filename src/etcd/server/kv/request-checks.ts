@@ -16,12 +16,22 @@ import {
 /** Why a request is refused; undefined if it is well-formed. */
 export type Refusal = ApiError | undefined;
 
-const INVALID_SORT: ApiError = { code: Code.InvalidArgument, message: 'etcdserver: invalid sort option', effect: 'definite' };
-const [ORDERS, TARGETS] = [Object.values<number>(RangeRequest_SortOrder), Object.values<number>(RangeRequest_SortTarget)];
+const INVALID_SORT: ApiError = {
+  code: Code.InvalidArgument,
+  message: 'etcdserver: invalid sort option',
+  effect: 'definite',
+};
+const [ORDERS, TARGETS] = [
+  Object.values<number>(RangeRequest_SortOrder),
+  Object.values<number>(RangeRequest_SortTarget),
+];
 
 export function checkRange(r: RangeRequest, rules: VersionRules): Refusal {
   if (r.key.length === 0) return ERRORS.EmptyKey;
-  return rules.refusesUnknownSorts && !(ORDERS.includes(r.sortOrder) && TARGETS.includes(r.sortTarget)) ? INVALID_SORT : undefined;
+  return rules.refusesUnknownSorts &&
+    !(ORDERS.includes(r.sortOrder) && TARGETS.includes(r.sortTarget))
+    ? INVALID_SORT
+    : undefined;
 }
 
 export function checkPut(r: PutRequest): Refusal {
@@ -31,13 +41,16 @@ export function checkPut(r: PutRequest): Refusal {
   return undefined;
 }
 
-export const checkDelete = (r: DeleteRangeRequest): Refusal => (r.key.length === 0 ? ERRORS.EmptyKey : undefined);
+export const checkDelete = (r: DeleteRangeRequest): Refusal =>
+  r.key.length === 0 ? ERRORS.EmptyKey : undefined;
 
 /** @param maxOps `--max-txn-ops`; nested transactions have what their parents leave */
 export function checkTxn(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {
   const refusal = checkTxnShape(r, maxOps, rules);
   if (refusal !== undefined) return refusal;
-  return hasOverlappingWrites(r.success) || hasOverlappingWrites(r.failure) ? ERRORS.DuplicateKey : undefined;
+  return hasOverlappingWrites(r.success) || hasOverlappingWrites(r.failure)
+    ? ERRORS.DuplicateKey
+    : undefined;
 }
 
 function checkTxnShape(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {

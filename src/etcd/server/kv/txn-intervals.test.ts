@@ -4,9 +4,14 @@ import { KVService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 import { hasOverlappingWrites } from '#etcd/server/kv/txn-intervals.ts';
 
-const put = (key: string): RequestOp => ({ request: { type: 'requestPut', value: KVService.Put.request.create({ key: utf8(key) }) } });
+const put = (key: string): RequestOp => ({
+  request: { type: 'requestPut', value: KVService.Put.request.create({ key: utf8(key) }) },
+});
 const del = (key: string, rangeEnd = ''): RequestOp => ({
-  request: { type: 'requestDeleteRange', value: KVService.DeleteRange.request.create({ key: utf8(key), rangeEnd: utf8(rangeEnd) }) },
+  request: {
+    type: 'requestDeleteRange',
+    value: KVService.DeleteRange.request.create({ key: utf8(key), rangeEnd: utf8(rangeEnd) }),
+  },
 });
 const txn = (success: readonly RequestOp[], failure: readonly RequestOp[] = []): RequestOp => ({
   request: { type: 'requestTxn', value: TxnRequest.create({ success, failure }) },

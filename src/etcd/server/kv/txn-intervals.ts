@@ -13,7 +13,8 @@ interface Writes {
   readonly deletes: KeyRange[];
 }
 
-export const hasOverlappingWrites = (ops: readonly RequestOp[]): boolean => writesOf(ops) === undefined;
+export const hasOverlappingWrites = (ops: readonly RequestOp[]): boolean =>
+  writesOf(ops) === undefined;
 
 /**
  * etcd's interval tree takes the one zero byte that means "everything from the key on" as an end before the key: it

@@ -22,7 +22,14 @@ import { extended } from '#base/serializable.ts';
 import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 import type { MvccStore } from '#etcd/mvcc/store.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
-import { deleteIn, type LeaseLookup, putIn, rangeIn, type ReadView, refusePutInTxn } from '#etcd/server/kv/put-range-delete.ts';
+import {
+  deleteIn,
+  type LeaseLookup,
+  putIn,
+  rangeIn,
+  type ReadView,
+  refusePutInTxn,
+} from '#etcd/server/kv/put-range-delete.ts';
 import { revisionHeader } from '#etcd/server/responses/kv-messages.ts';
 
 /** Which branch a transaction takes, and those nested in that branch, in order. */
@@ -40,14 +47,25 @@ export const isReadOnlyTxn = (r: TxnRequest): boolean =>
 
 /** True if all its operations are reads that ask for the member's own, maybe stale, state. */
 export const isSerializableTxn = (r: TxnRequest): boolean =>
-  [...r.success, ...r.failure].every(({ request }) => request?.type === 'requestRange' && request.value.serializable);
+  [...r.success, ...r.failure].every(
+    ({ request }) => request?.type === 'requestRange' && request.value.serializable,
+  );
 
 /** Applies a transaction. @param openTxn opens the store's write transaction */
-export function applyTxn(store: MvccStore, openTxn: () => WriteTxn, r: TxnRequest, leases: LeaseLookup): Applied<TxnResponse> {
+export function applyTxn(
+  store: MvccStore,
+  openTxn: () => WriteTxn,
+  r: TxnRequest,
+  leases: LeaseLookup,
+): Applied<TxnResponse> {
   const path = pathOf(store, r);
   const refusal = refuseOps(store, r, path, leases);
   if (refusal !== undefined) return refused(refusal);
-  if (isReadOnlyTxn(r)) return applied({ ...executeReads(store, r, path), header: revisionHeader(store.currentRevision) });
+  if (isReadOnlyTxn(r))
+    return applied({
+      ...executeReads(store, r, path),
+      header: revisionHeader(store.currentRevision),
+    });
   const txn = openTxn();
   const response = execute(txn, r, path);
   const { revision } = txn.end();
@@ -56,16 +74,20 @@ export function applyTxn(store: MvccStore, openTxn: () => WriteTxn, r: TxnReques
 
 function pathOf(view: ReadView, r: TxnRequest): TxnPath {
   const succeeded = r.compare.every((c) => holds(view, c));
-  const nested = branchOf(r, succeeded).flatMap(({ request }) => (request?.type === 'requestTxn' ? [pathOf(view, request.value)] : []));
+  const nested = branchOf(r, succeeded).flatMap(({ request }) =>
+    request?.type === 'requestTxn' ? [pathOf(view, request.value)] : [],
+  );
   return { succeeded, nested };
 }
 
-const branchOf = (r: TxnRequest, succeeded: boolean): readonly RequestOp[] => (succeeded ? r.success : r.failure);
+const branchOf = (r: TxnRequest, succeeded: boolean): readonly RequestOp[] =>
+  succeeded ? r.success : r.failure;
 
 function holds(view: ReadView, c: Compare): boolean {
   const result = view.range({ key: c.key, rangeEnd: c.rangeEnd });
   if (result.type !== 'range') return false;
-  if (result.kvs.length === 0) return c.target !== Compare_CompareTarget.VALUE && holdsFor(c, undefined);
+  if (result.kvs.length === 0)
+    return c.target !== Compare_CompareTarget.VALUE && holdsFor(c, undefined);
   return result.kvs.every((kv) => holdsFor(c, kv));
 }
 
@@ -88,7 +110,10 @@ function holdsFor(c: Compare, kv: KeyValue | undefined): boolean {
 /** How the key compares to the wanted value; a value of another kind than the target counts as absent. */
 function orderOf(c: Compare, kv: KeyValue | undefined): number {
   const want = c.targetUnion;
-  const number = (type: 'version' | 'createRevision' | 'modRevision' | 'lease', have: bigint): number => {
+  const number = (
+    type: 'version' | 'createRevision' | 'modRevision' | 'lease',
+    have: bigint,
+  ): number => {
     const wanted = want?.type === type ? want.value : 0n;
     return have < wanted ? -1 : have > wanted ? 1 : 0;
   };
@@ -111,10 +136,21 @@ function orderOf(c: Compare, kv: KeyValue | undefined): number {
 }
 
 /** Why an operation on the path cannot be done: puts first, then ranges, as etcd checks them. */
-function refuseOps(store: MvccStore, r: TxnRequest, path: TxnPath, leases: LeaseLookup): ApiError | undefined {
+function refuseOps(
+  store: MvccStore,
+  r: TxnRequest,
+  path: TxnPath,
+  leases: LeaseLookup,
+): ApiError | undefined {
   return (
-    firstRefusal(r, path, (op) => (op.request?.type === 'requestPut' ? refusePutInTxn(store, op.request.value, leases) : undefined)) ??
-    firstRefusal(r, path, (op) => (op.request?.type === 'requestRange' ? refuseRange(store, op.request.value) : undefined))
+    firstRefusal(r, path, (op) =>
+      op.request?.type === 'requestPut'
+        ? refusePutInTxn(store, op.request.value, leases)
+        : undefined,
+    ) ??
+    firstRefusal(r, path, (op) =>
+      op.request?.type === 'requestRange' ? refuseRange(store, op.request.value) : undefined,
+    )
   );
 }
 
@@ -124,11 +160,18 @@ function refuseRange(store: MvccStore, r: RangeRequest): ApiError | undefined {
   return r.revision < BigInt(store.compactRevision) ? ERRORS.Compacted : undefined;
 }
 
-function firstRefusal(r: TxnRequest, path: TxnPath, refuse: (op: RequestOp) => ApiError | undefined): ApiError | undefined {
+function firstRefusal(
+  r: TxnRequest,
+  path: TxnPath,
+  refuse: (op: RequestOp) => ApiError | undefined,
+): ApiError | undefined {
   let nested = 0;
   for (const op of branchOf(r, path.succeeded)) {
     const inner = op.request?.type === 'requestTxn' ? path.nested[nested++] : undefined;
-    const refusal = op.request?.type === 'requestTxn' && inner !== undefined ? firstRefusal(op.request.value, inner, refuse) : refuse(op);
+    const refusal =
+      op.request?.type === 'requestTxn' && inner !== undefined
+        ? firstRefusal(op.request.value, inner, refuse)
+        : refuse(op);
     if (refusal !== undefined) return refusal;
   }
   return undefined;

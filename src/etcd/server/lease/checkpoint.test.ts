@@ -14,14 +14,18 @@ const SLOW = { heartbeatMicros: 500 * MS, electionMicros: 5 * SECOND };
 
 /** A cluster with a lease of 1000 s that is `age` µs old. */
 function aged(settings: MemberConfig['settings'], age: number, config: Partial<MemberConfig> = {}) {
-  const c = new TestCluster({ nodes: 3, config: { ...SLOW, ...config, ...(settings === undefined ? {} : { settings }) } }).boot();
+  const c = new TestCluster({
+    nodes: 3,
+    config: { ...SLOW, ...config, ...(settings === undefined ? {} : { settings }) },
+  }).boot();
   const { leader } = c;
   c.call(leader, LeaseService.LeaseGrant, { ID: 7n, TTL });
   c.run(age);
   return { c, leader };
 }
 
-const left = (c: TestCluster): number => Number(c.call(c.leader, LeaseService.LeaseTimeToLive, { ID: 7n }).response?.TTL ?? -1n);
+const left = (c: TestCluster): number =>
+  Number(c.call(c.leader, LeaseService.LeaseTimeToLive, { ID: 7n }).response?.TTL ?? -1n);
 
 /** Another member leads. */
 function replaceLeader(c: TestCluster): void {
@@ -39,13 +43,16 @@ describe('what a new leader gives a lease that is 11 minutes old', () => {
     expect(left(c)).toBeGreaterThan(990);
   });
 
-  it.each(['3.4.23', '3.5'] as const)('is what was left at the last checkpoint, ten minutes after the grant, in %s', (profile) => {
-    const { c } = aged({ leaseCheckpoint: true }, 11 * MINUTE, { profile });
-    expect(left(c)).toBe(340);
-    replaceLeader(c);
-    expect(left(c)).toBeLessThanOrEqual(405);
-    expect(left(c)).toBeGreaterThan(395);
-  });
+  it.each(['3.4.23', '3.5'] as const)(
+    'is what was left at the last checkpoint, ten minutes after the grant, in %s',
+    (profile) => {
+      const { c } = aged({ leaseCheckpoint: true }, 11 * MINUTE, { profile });
+      expect(left(c)).toBe(340);
+      replaceLeader(c);
+      expect(left(c)).toBeLessThanOrEqual(405);
+      expect(left(c)).toBeGreaterThan(395);
+    },
+  );
 
   it('is its full time again once it was renewed', () => {
     const { c, leader } = aged({ leaseCheckpoint: true }, 11 * MINUTE);
@@ -61,15 +68,20 @@ describe('what a new leader gives a lease that is 11 minutes old', () => {
     ['3.5', false, false],
     ['3.6', false, true],
     ['3.4.23', true, false],
-  ] as const)('after all were restarted depends on what is stored: %s, persist %s', (profile, leaseCheckpointPersist, isStored) => {
-    const { c } = aged({ leaseCheckpoint: true, leaseCheckpointPersist }, 11 * MINUTE, { profile });
-    c.slots.forEach((_, i) => c.kill(i));
-    c.slots.forEach((_, i) => c.start(i));
-    c.until(() => c.leader >= 0);
-    c.run(SECOND);
-    if (isStored) expect(left(c)).toBeLessThan(410);
-    else expect(left(c)).toBeGreaterThan(990);
-  });
+  ] as const)(
+    'after all were restarted depends on what is stored: %s, persist %s',
+    (profile, leaseCheckpointPersist, isStored) => {
+      const { c } = aged({ leaseCheckpoint: true, leaseCheckpointPersist }, 11 * MINUTE, {
+        profile,
+      });
+      c.slots.forEach((_, i) => c.kill(i));
+      c.slots.forEach((_, i) => c.start(i));
+      c.until(() => c.leader >= 0);
+      c.run(SECOND);
+      if (isStored) expect(left(c)).toBeLessThan(410);
+      else expect(left(c)).toBeGreaterThan(990);
+    },
+  );
 
   it('is not stored by members of 3.6 while their cluster is of 3.5', () => {
     const { c } = aged({ leaseCheckpoint: true }, 6 * MINUTE, { profile: '3.5' });
@@ -103,7 +115,12 @@ describe('a renewal that clears a checkpoint', () => {
     c.call(leader, LeaseService.LeaseGrant, { ID: 8n, TTL: 100n });
     const call = c.open(leader, LeaseService.LeaseKeepAlive, { ID: 7n });
     for (const id of [8n, 7n, 9n])
-      c.item(leader, { type: 'call-message', id: call, body: LeaseKeepAliveRequest.encode({ ID: id }).finish(), cause: NO_EVENT });
+      c.item(leader, {
+        type: 'call-message',
+        id: call,
+        body: LeaseKeepAliveRequest.encode({ ID: id }).finish(),
+        cause: NO_EVENT,
+      });
     c.run(SECOND);
     const answers = c.record(call).messages.map((body) => LeaseKeepAliveResponse.decode(body));
     expect(answers.map(({ ID, TTL }) => [Number(ID), Number(TTL)])).toEqual([

@@ -15,12 +15,17 @@ const ACTIVE_TICKS = 3;
 
 /** Whether it need not ask before it decides. */
 export const isSureToLead = (server: ServerState): boolean =>
-  !versionRules(server.config).confirmsLeadership || server.out.now < server.loop.tickedAt + ACTIVE_TICKS * server.config.heartbeatMicros;
+  !versionRules(server.config).confirmsLeadership ||
+  server.out.now < server.loop.tickedAt + ACTIVE_TICKS * server.config.heartbeatMicros;
 
 /** The index that was asked for is applied here: whether this member leads. */
 export function stillLeads(server: ServerState, cause: EventId): boolean {
   if (isLeader(server)) return true;
-  server.out.log('not-the-leader', { 'local-member-id': server.self, lead: coreOf(server).lead }, cause);
+  server.out.log(
+    'not-the-leader',
+    { 'local-member-id': server.self, lead: coreOf(server).lead },
+    cause,
+  );
   return false;
 }
 

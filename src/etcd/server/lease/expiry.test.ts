@@ -12,10 +12,13 @@ const PROFILES = ['3.4.23', '3.5'] as const;
 type Profile = (typeof PROFILES)[number];
 
 const messages = (c: TestCluster): readonly string[] =>
-  c.trace.flatMap((block) => decodeTrace(block)).flatMap((event) => (event.type === 'log' ? [event.message] : []));
+  c.trace
+    .flatMap((block) => decodeTrace(block))
+    .flatMap((event) => (event.type === 'log' ? [event.message] : []));
 
 /** Asks a member to renew lease 7. */
-const renew = (c: TestCluster, i: number): CallId => c.open(i, LeaseService.LeaseKeepAlive, LeaseKeepAliveRequest.create({ ID: 7n }));
+const renew = (c: TestCluster, i: number): CallId =>
+  c.open(i, LeaseService.LeaseKeepAlive, LeaseKeepAliveRequest.create({ ID: 7n }));
 
 const ttls = (c: TestCluster, call: CallId): readonly number[] =>
   c.record(call).messages.map((body) => Number(LeaseKeepAliveResponse.decode(body).TTL));
@@ -96,21 +99,32 @@ describe('a lease whose time is over', () => {
     expect(isThere(c, leader)).toBe(false);
   });
 
-  it.each(PROFILES)('is proposed to be ended by one that is cut off and whose loop ticks (%s)', (profile) => {
-    expect(cutOff(profile, 2 * SECOND).grown).toBeGreaterThan(0);
-  });
+  it.each(PROFILES)(
+    'is proposed to be ended by one that is cut off and whose loop ticks (%s)',
+    (profile) => {
+      expect(cutOff(profile, 2 * SECOND).grown).toBeGreaterThan(0);
+    },
+  );
 });
 
 describe('a lease that is renewed at its leader', () => {
   it('is not renewed by one of 3.5 that hung and was deposed meanwhile: the client is told to go elsewhere', () => {
     const { c, old, leader } = hanging('3.5');
     const call = renew(c, old);
-    c.item(old, { type: 'call-message', id: call, body: LeaseKeepAliveRequest.encode({ ID: 7n }).finish(), cause: NO_EVENT });
+    c.item(old, {
+      type: 'call-message',
+      id: call,
+      body: LeaseKeepAliveRequest.encode({ ID: 7n }).finish(),
+      cause: NO_EVENT,
+    });
     c.run(100 * MS);
     c.swap(old);
     expect(c.record(call)).toMatchObject({ messages: [], end: undefined });
     pass(c, leader, 10);
-    expect(c.record(call)).toMatchObject({ messages: [], end: { code: 2, message: 'not a primary lessor' } });
+    expect(c.record(call)).toMatchObject({
+      messages: [],
+      end: { code: 2, message: 'not a primary lessor' },
+    });
     const again = renew(c, old);
     c.run(SECOND);
     expect(ttls(c, again)).toEqual([6]); // it asks the leader now
@@ -124,7 +138,10 @@ describe('a lease that is renewed at its leader', () => {
   });
 
   it('is renewed by one of 3.5 that hung and still leads, when that is confirmed, one request after the other', () => {
-    const c = new TestCluster({ nodes: 3, config: { profile: '3.5', electionMicros: 10 * SECOND } }).boot();
+    const c = new TestCluster({
+      nodes: 3,
+      config: { profile: '3.5', electionMicros: 10 * SECOND },
+    }).boot();
     const { leader } = c;
     c.call(leader, LeaseService.LeaseGrant, { ID: 7n, TTL: 60n });
     const slot = c.slots[leader];
@@ -133,7 +150,12 @@ describe('a lease that is renewed at its leader', () => {
     c.open(leader, KVService.Put, KVService.Put.request.create({ key: utf8('k') }));
     c.run(500 * MS);
     const call = renew(c, leader);
-    c.item(leader, { type: 'call-message', id: call, body: LeaseKeepAliveRequest.encode({ ID: 8n }).finish(), cause: NO_EVENT });
+    c.item(leader, {
+      type: 'call-message',
+      id: call,
+      body: LeaseKeepAliveRequest.encode({ ID: 8n }).finish(),
+      cause: NO_EVENT,
+    });
     c.item(leader, { type: 'call-half-close', id: call, cause: NO_EVENT });
     c.run(100 * MS);
     c.swap(leader);
@@ -142,13 +164,16 @@ describe('a lease that is renewed at its leader', () => {
     expect([ttls(c, call), c.record(call).end?.code]).toEqual([[60, 0], 0]);
   });
 
-  it.each(PROFILES)('is renewed by one that is cut off and whose loop ticks: it asks nobody (%s)', (profile) => {
-    const { c, leader } = cutOff(profile, SECOND / 2 + 2 * SECOND);
-    const call = renew(c, leader);
-    c.run(100 * MS);
-    expect(c.status(leader).role).toBe('leader');
-    expect(ttls(c, call)).toHaveLength(1);
-  });
+  it.each(PROFILES)(
+    'is renewed by one that is cut off and whose loop ticks: it asks nobody (%s)',
+    (profile) => {
+      const { c, leader } = cutOff(profile, SECOND / 2 + 2 * SECOND);
+      const call = renew(c, leader);
+      c.run(100 * MS);
+      expect(c.status(leader).role).toBe('leader');
+      expect(ttls(c, call)).toHaveLength(1);
+    },
+  );
 
   it('is not waited for when the client goes', () => {
     const { c, old } = hanging('3.5');

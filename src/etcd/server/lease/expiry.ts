@@ -6,7 +6,11 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 
 /** Ends leases whose time is over, at once or when the leadership is confirmed. */
-export function revokeExpired(server: ServerState, leases: readonly LeaseId[], cause: EventId): void {
+export function revokeExpired(
+  server: ServerState,
+  leases: readonly LeaseId[],
+  cause: EventId,
+): void {
   if (leases.length === 0) return;
   if (isSureToLead(server)) revoke(server, leases, cause);
   else server.reads.next.push({ type: 'revoke', leases, event: cause, since: server.out.now });

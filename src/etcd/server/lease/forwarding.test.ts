@@ -34,7 +34,11 @@ describe('questions about leases at a follower', () => {
     c.kill(leader);
     c.run(20 * MS);
     const { record } = keepAlive(c, follower, '{"ID":7}');
-    const left = c.open(follower, LeaseService.LeaseTimeToLive, LeaseService.LeaseTimeToLive.request.create({ ID: 7n }));
+    const left = c.open(
+      follower,
+      LeaseService.LeaseTimeToLive,
+      LeaseService.LeaseTimeToLive.request.create({ ID: 7n }),
+    );
     c.run(100 * MS);
     expect([record.end, c.record(left).end]).toEqual([undefined, undefined]);
     c.swap(follower);
@@ -49,7 +53,11 @@ describe('questions about leases at a follower', () => {
     c.until(() => c.status(follower).lead === 0n);
     const start = c.now;
     const answer = c.call(follower, LeaseService.LeaseTimeToLive, { ID: 7n });
-    expect([answer.code, answer.message, c.now - start]).toEqual([14, 'etcdserver: no leader', 7000 * MS]);
+    expect([answer.code, answer.message, c.now - start]).toEqual([
+      14,
+      'etcdserver: no leader',
+      7000 * MS,
+    ]);
   });
 });
 
@@ -57,7 +65,8 @@ describe('a leader that has yet to apply what is committed', () => {
   /** The leader is defragmented, which holds up what it applies; meanwhile a follower has answered a grant. */
   function lagging() {
     const { c, leader, follower, other } = boot();
-    for (let i = 0; i < 400; i++) c.call(leader, KVService.Put, { key: utf8(`k${i}`), value: new Uint8Array(20_000) });
+    for (let i = 0; i < 400; i++)
+      c.call(leader, KVService.Put, { key: utf8(`k${i}`), value: new Uint8Array(20_000) });
     c.open(leader, MaintenanceService.Defragment, {});
     c.run(1 * MS);
     const granted = c.call(follower, LeaseService.LeaseGrant, { ID: 9n, TTL: 50n });
@@ -70,12 +79,22 @@ describe('a leader that has yet to apply what is committed', () => {
     const { c, leader, other } = lagging();
     const own = keepAlive(c, leader, '{"ID":9}');
     const passedOn = keepAlive(c, other, '{"ID":9}');
-    const left = c.open(leader, LeaseService.LeaseTimeToLive, LeaseService.LeaseTimeToLive.request.create({ ID: 9n }));
+    const left = c.open(
+      leader,
+      LeaseService.LeaseTimeToLive,
+      LeaseService.LeaseTimeToLive.request.create({ ID: 9n }),
+    );
     c.run(5 * MS);
     c.swap(leader);
     expect([own.record.messages, passedOn.record.messages]).toEqual([[], []]);
-    c.until(() => own.record.end !== undefined && passedOn.record.end !== undefined && c.record(left).end !== undefined);
-    for (const { lines } of [own, passedOn]) expect(lines()).toEqual([expect.stringContaining('"ID":"9","TTL":"50"')]);
+    c.until(
+      () =>
+        own.record.end !== undefined &&
+        passedOn.record.end !== undefined &&
+        c.record(left).end !== undefined,
+    );
+    for (const { lines } of [own, passedOn])
+      expect(lines()).toEqual([expect.stringContaining('"ID":"9","TTL":"50"')]);
     expect(c.record(left).end?.code).toBe(0);
   });
 });

@@ -6,7 +6,15 @@
 
 import type { LeaseFact, LeaseQuestion, LeaseWait } from '#etcd/server/state/waits.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
-import { type EventId, leaseId, type LeaseId, NO_NODE, type NodeId, nodeId, simTime } from '#base/brand.ts';
+import {
+  type EventId,
+  leaseId,
+  type LeaseId,
+  NO_NODE,
+  type NodeId,
+  nodeId,
+  simTime,
+} from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
@@ -15,15 +23,30 @@ import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { isSureToLead } from '#etcd/server/lease/confirm-leadership.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
-import { answerAtOnce, answerLeaseQuestion, renewAfterClearing, tellClient } from '#etcd/server/lease/renewal.ts';
+import {
+  answerAtOnce,
+  answerLeaseQuestion,
+  renewAfterClearing,
+  tellClient,
+} from '#etcd/server/lease/renewal.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const LEASE_MESSAGE = 0xf0;
 
 type LeaseMessage =
-  | { readonly type: 'question'; readonly from: NodeId; readonly call: CallId; readonly question: LeaseQuestion }
-  | { readonly type: 'answer'; readonly from: NodeId; readonly call: CallId; readonly fact: LeaseFact }
+  | {
+      readonly type: 'question';
+      readonly from: NodeId;
+      readonly call: CallId;
+      readonly question: LeaseQuestion;
+    }
+  | {
+      readonly type: 'answer';
+      readonly from: NodeId;
+      readonly call: CallId;
+      readonly fact: LeaseFact;
+    }
   /** The one asked does not lead. */
   | { readonly type: 'not-leader'; readonly from: NodeId; readonly call: CallId };
 
@@ -31,7 +54,11 @@ const TYPES = ['question', 'answer', 'not-leader'] as const;
 
 function encode(message: LeaseMessage): Bytes {
   const w = new Writer(64);
-  w.u8(LEASE_MESSAGE).u8(TYPES.indexOf(message.type)).u64(message.from).varint(message.call.client).varint(message.call.call);
+  w.u8(LEASE_MESSAGE)
+    .u8(TYPES.indexOf(message.type))
+    .u64(message.from)
+    .varint(message.call.client)
+    .varint(message.call.call);
   if (message.type === 'question') {
     const { question } = message;
     w.bool(question.type === 'renew')
@@ -61,7 +88,12 @@ function decode(bytes: Bytes): LeaseMessage {
       const isRenewal = r.bool();
       const id = BigInt.asIntN(64, r.u64());
       const withKeys = r.bool();
-      return { type, from, call, question: isRenewal ? { type: 'renew', id } : { type: 'remaining', id, withKeys } };
+      return {
+        type,
+        from,
+        call,
+        question: isRenewal ? { type: 'renew', id } : { type: 'remaining', id, withKeys },
+      };
     }
     case 'answer': {
       const isRenewal = r.bool();
@@ -69,7 +101,12 @@ function decode(bytes: Bytes): LeaseMessage {
       const ttl = BigInt.asIntN(64, r.u64());
       if (isRenewal) return { type, from, call, fact: { type: 'renewed', id, ttl } };
       const granted = r.u64();
-      return { type, from, call, fact: { type: 'remaining', id, ttl, granted, keys: readList(r, (inner) => inner.copy()) } };
+      return {
+        type,
+        from,
+        call,
+        fact: { type: 'remaining', id, ttl, granted, keys: readList(r, (inner) => inner.copy()) },
+      };
     }
     case 'not-leader':
       return { type, from, call };
@@ -78,7 +115,13 @@ function decode(bytes: Bytes): LeaseMessage {
   }
 }
 
-function send(server: ServerState, to: NodeId, kind: string, message: LeaseMessage, cause: EventId): void {
+function send(
+  server: ServerState,
+  to: NodeId,
+  kind: string,
+  message: LeaseMessage,
+  cause: EventId,
+): void {
   const bytes = encode(message);
   const event = server.out.emit(
     'message-sent',
@@ -100,25 +143,55 @@ function send(server: ServerState, to: NodeId, kind: string, message: LeaseMessa
 }
 
 /** Asks the leader on behalf of a client, as soon as there is one, until the request's time is over. */
-export function forwardToLeader(server: ServerState, call: OpenCall, question: LeaseQuestion): void {
-  server.forwarded.push({ call: call.id, deadline: simTime(server.out.now + requestTimeoutMicros(server)), question, isSent: false });
+export function forwardToLeader(
+  server: ServerState,
+  call: OpenCall,
+  question: LeaseQuestion,
+): void {
+  server.forwarded.push({
+    call: call.id,
+    deadline: simTime(server.out.now + requestTimeoutMicros(server)),
+    question,
+    isSent: false,
+  });
   askLeader(server, call.event);
 }
 
 /** The leader answers a client of its own; it makes sure that it leads before it renews (EtcdServer.LeaseRenew). */
-export function answerOwn(server: ServerState, call: CallId, question: LeaseQuestion, cause: EventId): void {
+export function answerOwn(
+  server: ServerState,
+  call: CallId,
+  question: LeaseQuestion,
+  cause: EventId,
+): void {
   if (question.type === 'renew' && !isSureToLead(server))
-    server.reads.next.push({ type: 'renew', call, lease: leaseId(question.id), event: cause, since: server.out.now });
+    server.reads.next.push({
+      type: 'renew',
+      call,
+      lease: leaseId(question.id),
+      event: cause,
+      since: server.out.now,
+    });
   else answerAsLeader(server, call, question, cause);
 }
 
-function answerAsLeader(server: ServerState, call: CallId, question: LeaseQuestion, cause: EventId): void {
+function answerAsLeader(
+  server: ServerState,
+  call: CallId,
+  question: LeaseQuestion,
+  cause: EventId,
+): void {
   const fact = answerLeaseQuestion(server, question, { from: server.self, call });
   if (fact !== undefined) tell(server, call, fact, cause);
 }
 
 /** It is confirmed that this member leads. */
-export function renewAsLeader(server: ServerState, call: CallId, id: LeaseId, cause: EventId): void {
+export function renewAsLeader(
+  server: ServerState,
+  call: CallId,
+  id: LeaseId,
+  cause: EventId,
+): void {
   const open = server.calls.get(call);
   if (open === undefined) return;
   if (server.machine.lessor.isPrimary) answerAsLeader(server, call, { type: 'renew', id }, cause);
@@ -130,7 +203,8 @@ export function refuseRenewal(server: ServerState, call: CallId, cause: EventId)
   // What the stream asked behind it is not looked at any more.
   for (let at = server.forwarded.length; at-- > 0;) {
     const waiting = server.forwarded[at];
-    if (waiting !== undefined && callKey(waiting.call) === callKey(call)) server.forwarded.splice(at, 1);
+    if (waiting !== undefined && callKey(waiting.call) === callKey(call))
+      server.forwarded.splice(at, 1);
   }
   fail(server, call, NOT_PRIMARY, cause);
 }
@@ -154,7 +228,13 @@ export function askLeader(server: ServerState, cause: EventId): void {
       answerOwn(server, call, question, cause);
     } else if (lead !== NO_NODE && lead !== server.self) {
       server.forwarded[at] = { ...waiting, isSent: true };
-      send(server, lead, 'LeaseQuestion', { type: 'question', from: server.self, call, question }, cause);
+      send(
+        server,
+        lead,
+        'LeaseQuestion',
+        { type: 'question', from: server.self, call, question },
+        cause,
+      );
     }
   }
 }
@@ -168,7 +248,8 @@ export function askAnew(server: ServerState): void {
 /** A client that says no more has its stream ended with the last answer. */
 function tell(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
   tellClient(server, id, fact, cause);
-  if (server.calls.get(id)?.halfClosed === true && !isWaiting(server, id)) fail(server, id, { code: Code.OK, message: '' }, cause);
+  if (server.calls.get(id)?.halfClosed === true && !isWaiting(server, id))
+    fail(server, id, { code: Code.OK, message: '' }, cause);
 }
 
 /**
@@ -178,20 +259,31 @@ export const isWaiting = (server: ServerState, id: CallId): boolean =>
   server.forwarded.some(({ call }) => callKey(call) === callKey(id)) || isHeldHere(server, id);
 
 const isHeldHere = (server: ServerState, id: CallId): boolean =>
-  server.leaseWaits.some(({ from, call }) => from === server.self && callKey(call) === callKey(id)) ||
+  server.leaseWaits.some(
+    ({ from, call }) => from === server.self && callKey(call) === callKey(id),
+  ) ||
   server.proposals.isRenewing(id, server.self) ||
   server.reads.isRenewing(id);
 
 /** What is applied now answers the questions that waited for it. */
 export function onAppliedForLeases(server: ServerState): void {
-  while (server.leaseWaits[0] !== undefined && server.leaseWaits[0].index <= server.machine.appliedIndex) {
+  while (
+    server.leaseWaits[0] !== undefined &&
+    server.leaseWaits[0].index <= server.machine.appliedIndex
+  ) {
     const waiting = server.leaseWaits.shift();
     if (waiting !== undefined) answerWait(server, waiting, server.out.cause);
   }
 }
 
-function answerWait(server: ServerState, { question, from, call }: LeaseWait, cause: EventId): void {
-  const fact = server.machine.lessor.isPrimary ? answerAtOnce(server, question, { from, call }) : 'not-leader';
+function answerWait(
+  server: ServerState,
+  { question, from, call }: LeaseWait,
+  cause: EventId,
+): void {
+  const fact = server.machine.lessor.isPrimary
+    ? answerAtOnce(server, question, { from, call })
+    : 'not-leader';
   if (fact === undefined) return; // it is told later
   if (from !== server.self) return reply(server, from, call, fact, cause);
   const open = server.calls.get(call);
@@ -210,16 +302,28 @@ function giveUpWaits(server: ServerState, cause: EventId): void {
   }
 }
 
-function reply(server: ServerState, to: NodeId, call: CallId, fact: LeaseFact | 'not-leader', cause: EventId): void {
+function reply(
+  server: ServerState,
+  to: NodeId,
+  call: CallId,
+  fact: LeaseFact | 'not-leader',
+  cause: EventId,
+): void {
   const message: LeaseMessage =
-    fact === 'not-leader' ? { type: fact, from: server.self, call } : { type: 'answer', from: server.self, call, fact };
+    fact === 'not-leader'
+      ? { type: fact, from: server.self, call }
+      : { type: 'answer', from: server.self, call, fact };
   send(server, to, 'LeaseAnswer', message, cause);
 }
 
 type Renewal = Extract<Waiter, { readonly type: 'renewal' }>;
 
 /** A checkpoint is cleared: whoever renews the lease hears of it. */
-export function finishRenewal(server: ServerState, { from, call, lease }: Renewal, cause: EventId): void {
+export function finishRenewal(
+  server: ServerState,
+  { from, call, lease }: Renewal,
+  cause: EventId,
+): void {
   const fact = renewAfterClearing(server, lease);
   if (from !== server.self) return reply(server, from, call, fact ?? 'not-leader', cause);
   const open = server.calls.get(call);
@@ -229,7 +333,12 @@ export function finishRenewal(server: ServerState, { from, call, lease }: Renewa
 }
 
 /** It was not cleared in time. A client of another member is told by that one, whose time is over too. */
-export function failRenewal(server: ServerState, { from, call }: Renewal, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+export function failRenewal(
+  server: ServerState,
+  { from, call }: Renewal,
+  error: Pick<ApiError, 'code' | 'message'>,
+  cause: EventId,
+): void {
   if (from === server.self) fail(server, call, error, cause);
 }
 
@@ -238,11 +347,15 @@ export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId
   const message = decode(bytes);
   if (message.type === 'question') {
     const { from, call, question } = message;
-    const fact = server.machine.lessor.isPrimary ? answerLeaseQuestion(server, question, { from, call }) : 'not-leader';
+    const fact = server.machine.lessor.isPrimary
+      ? answerLeaseQuestion(server, question, { from, call })
+      : 'not-leader';
     if (fact !== undefined) reply(server, from, call, fact, cause); // else it is told later
     return;
   }
-  const at = server.forwarded.findIndex(({ call, isSent }) => isSent === true && callKey(call) === callKey(message.call));
+  const at = server.forwarded.findIndex(
+    ({ call, isSent }) => isSent === true && callKey(call) === callKey(message.call),
+  );
   const waiting = server.forwarded[at];
   if (waiting === undefined) return;
   if (message.type === 'not-leader') {

@@ -20,10 +20,19 @@ const APPLY_TIMEOUT_MICROS = 1_000_000;
  * @returns undefined if it comes later: by `onAppliedForLeases`, or, for a renewal that has to clear a checkpoint, when
  * that is applied
  */
-export function answerLeaseQuestion(server: ServerState, question: LeaseQuestion, asker: Asker): LeaseFact | undefined {
+export function answerLeaseQuestion(
+  server: ServerState,
+  question: LeaseQuestion,
+  asker: Asker,
+): LeaseFact | undefined {
   const index = server.loop.knownCommit;
   if (server.machine.appliedIndex >= index) return answerAtOnce(server, question, asker);
-  server.leaseWaits.push({ question, ...asker, index, deadline: simTime(server.out.now + APPLY_TIMEOUT_MICROS) });
+  server.leaseWaits.push({
+    question,
+    ...asker,
+    index,
+    deadline: simTime(server.out.now + APPLY_TIMEOUT_MICROS),
+  });
   return undefined;
 }
 
@@ -31,20 +40,38 @@ export function answerLeaseQuestion(server: ServerState, question: LeaseQuestion
  * @returns undefined for a renewal that has to clear a checkpoint: it takes place when that is applied, by
  * {@link renewAfterClearing} (Lessor.Renew)
  */
-export function answerAtOnce(server: ServerState, question: LeaseQuestion, asker: Asker): LeaseFact | undefined {
+export function answerAtOnce(
+  server: ServerState,
+  question: LeaseQuestion,
+  asker: Asker,
+): LeaseFact | undefined {
   const { lessor } = server.machine;
   const id = leaseId(question.id);
   if (question.type === 'renew') {
     if (!lessor.mustClearCheckpoint(id, server.out.now)) return renew(server, question.id);
     const waiter = { type: 'renewal', lease: question.id, ...asker } as const;
-    proposeOwn(server, { leaseCheckpoint: { checkpoints: [{ ID: question.id, remainingTTL: 0n }] } }, server.out.cause, waiter);
+    proposeOwn(
+      server,
+      { leaseCheckpoint: { checkpoints: [{ ID: question.id, remainingTTL: 0n }] } },
+      server.out.cause,
+      waiter,
+    );
     return undefined;
   }
   const lease = lessor.get(id);
-  if (lease === undefined) return { type: 'remaining', id: question.id, ttl: -1n, granted: 0n, keys: [] };
+  if (lease === undefined)
+    return { type: 'remaining', id: question.id, ttl: -1n, granted: 0n, keys: [] };
   const left =
-    lease.expiresAt === undefined ? lease.ttl : BigInt(Math.max(Math.floor((lease.expiresAt - server.out.now) / MICROS_PER_SECOND), -1));
-  return { type: 'remaining', id: question.id, ttl: left, granted: lease.ttl, keys: question.withKeys ? lease.keys : [] };
+    lease.expiresAt === undefined
+      ? lease.ttl
+      : BigInt(Math.max(Math.floor((lease.expiresAt - server.out.now) / MICROS_PER_SECOND), -1));
+  return {
+    type: 'remaining',
+    id: question.id,
+    ttl: left,
+    granted: lease.ttl,
+    keys: question.withKeys ? lease.keys : [],
+  };
 }
 
 function renew(server: ServerState, id: bigint): LeaseFact {
@@ -62,9 +89,15 @@ export const renewAfterClearing = (server: ServerState, id: bigint): LeaseFact |
   server.machine.lessor.isPrimary ? renew(server, id) : undefined;
 
 /** Tells the others through the log how much is left of leases, so many in an entry. */
-export function proposeCheckpoints(server: ServerState, due: readonly LeaseCheckpointView[], cause: EventId): void {
+export function proposeCheckpoints(
+  server: ServerState,
+  due: readonly LeaseCheckpointView[],
+  cause: EventId,
+): void {
   for (let at = 0; at < due.length; at += CHECKPOINT_BATCH) {
-    const checkpoints = due.slice(at, at + CHECKPOINT_BATCH).map(({ id, remaining }) => ({ ID: id, remainingTTL: remaining }));
+    const checkpoints = due
+      .slice(at, at + CHECKPOINT_BATCH)
+      .map(({ id, remaining }) => ({ ID: id, remainingTTL: remaining }));
     proposeOwn(server, { leaseCheckpoint: { checkpoints } }, cause);
   }
 }
@@ -80,14 +113,26 @@ export function tellClient(server: ServerState, id: CallId, fact: LeaseFact, cau
       { client: id.client, call: id.call, code: 0, message: '', revision: Number(header.revision) },
       cause,
     );
-    stream(server, call, LeaseService.LeaseKeepAlive, { header, ID: fact.id, TTL: fact.ttl }, event);
+    stream(
+      server,
+      call,
+      LeaseService.LeaseKeepAlive,
+      { header, ID: fact.id, TTL: fact.ttl },
+      event,
+    );
     return;
   }
   answer(
     server,
     id,
     LeaseService.LeaseTimeToLive,
-    { header, ID: fact.id, TTL: fact.ttl, grantedTTL: fact.granted, keys: fact.keys.map((key) => Uint8Array.from(key)) },
+    {
+      header,
+      ID: fact.id,
+      TTL: fact.ttl,
+      grantedTTL: fact.granted,
+      keys: fact.keys.map((key) => Uint8Array.from(key)),
+    },
     cause,
   );
 }

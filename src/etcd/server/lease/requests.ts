@@ -29,13 +29,17 @@ export function leaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes)
 
 export function leaseTimeToLive(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = LeaseTimeToLiveRequest.decode(body);
-  const refusal = request.keys && versionRules(server.config).guardsKeysOfLeases ? refuseKeysOfLease(server, call, request.ID) : undefined;
+  const refusal =
+    request.keys && versionRules(server.config).guardsKeysOfLeases
+      ? refuseKeysOfLease(server, call, request.ID)
+      : undefined;
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   ask(server, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
 }
 
 function ask(server: ServerState, call: OpenCall, question: LeaseQuestion): void {
-  if (!server.machine.lessor.isPrimary || isWaiting(server, call.id)) return forwardToLeader(server, call, question);
+  if (!server.machine.lessor.isPrimary || isWaiting(server, call.id))
+    return forwardToLeader(server, call, question);
   answerOwn(server, call.id, question, call.event);
 }
 

@@ -3,10 +3,17 @@
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 
-export const backendPath = ({ dataDir }: Pick<MemberConfig, 'dataDir'>): string => `${dataDir}/member/snap/db`;
+export const backendPath = ({ dataDir }: Pick<MemberConfig, 'dataDir'>): string =>
+  `${dataDir}/member/snap/db`;
 
 /** Sizes as numbers and as people read them. */
-export const sizeFields = ({ bytes, bytesInUse }: { readonly bytes: number; readonly bytesInUse: number }) => ({
+export const sizeFields = ({
+  bytes,
+  bytesInUse,
+}: {
+  readonly bytes: number;
+  readonly bytesInUse: number;
+}) => ({
   'current-db-size-bytes': bytes,
   'current-db-size': humanBytes(bytes),
   'current-db-size-in-use-bytes': bytesInUse,

@@ -4,7 +4,14 @@
  * never by their content.
  */
 
-import type { Compare, DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '#etcd/api/gen/rpc.ts';
+import type {
+  Compare,
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+} from '#etcd/api/gen/rpc.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import type { Bytes } from '#base/bytes.ts';
 
@@ -25,7 +32,8 @@ const field = (name: string, value: Bytes | bigint | number | boolean): string =
   return value === false || value === 0n || value === 0 ? '' : `${name}:${value} `;
 };
 /** A field of an enumeration. */
-const named = (name: string, names: readonly string[], value: number): string => (value === 0 ? '' : `${name}:${names[value] ?? value} `);
+const named = (name: string, names: readonly string[], value: number): string =>
+  value === 0 ? '' : `${name}:${names[value] ?? value} `;
 
 const ORDERS = ['NONE', 'ASCEND', 'DESCEND'];
 const SORT_TARGETS = ['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'];
@@ -56,7 +64,8 @@ const putText = (r: PutRequest): string =>
   field('ignore_value', r.ignoreValue) +
   field('ignore_lease', r.ignoreLease);
 
-const deleteText = (r: DeleteRangeRequest): string => field('key', r.key) + field('range_end', r.rangeEnd) + field('prev_kv', r.prevKv);
+const deleteText = (r: DeleteRangeRequest): string =>
+  field('key', r.key) + field('range_end', r.rangeEnd) + field('prev_kv', r.prevKv);
 
 /** What hides nothing is printed as the message that it is, with the space behind it. */
 function opText({ request }: RequestOp): string {
@@ -81,9 +90,16 @@ function compareText({ result, target, key, targetUnion, rangeEnd }: Compare): s
       : targetUnion.type === 'value'
         ? field('value_size', targetUnion.value.length)
         : `${snake(targetUnion.type)}:${targetUnion.value} `;
-  return named('result', RESULTS, result) + named('target', TARGETS, target) + field('key', key) + union + field('range_end', rangeEnd);
+  return (
+    named('result', RESULTS, result) +
+    named('target', TARGETS, target) +
+    field('key', key) +
+    union +
+    field('range_end', rangeEnd)
+  );
 }
-const snake = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+const snake = (name: string): string =>
+  name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 export const txnText = ({ compare, success, failure }: TxnRequest): string =>
   `compare:<${compare.map(compareText).join(' ')}> success:<${success.map(opText).join(' ')}> failure:<${failure.map(opText).join(' ')}>`;
@@ -93,11 +109,15 @@ const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart
 /** Such as `header:<ID:7587855094 > put:<key:"foo" value_size:3 >`. */
 export function requestText(r: InternalRaftRequest): string {
   const { header } = r;
-  const user = header === undefined || header.username === '' ? '' : `username:"${header.username}" auth_revision:${header.authRevision} `;
+  const user =
+    header === undefined || header.username === ''
+      ? ''
+      : `username:"${header.username}" auth_revision:${header.authRevision} `;
   const head = header === undefined ? '' : `header:<ID:${header.ID} ${user}> `;
   if (r.put !== undefined) return `${head}put:<${putText(r.put)}>`;
   if (r.txn !== undefined) return `${head}txn:<${txnText(r.txn)}>`;
-  if (r.leaseGrant !== undefined) return `${head}lease_grant:<ttl:${r.leaseGrant.TTL}-second id:${hex(r.leaseGrant.ID)}>`;
+  if (r.leaseGrant !== undefined)
+    return `${head}lease_grant:<ttl:${r.leaseGrant.TTL}-second id:${hex(r.leaseGrant.ID)}>`;
   if (r.leaseRevoke !== undefined) return `${head}lease_revoke:<id:${hex(r.leaseRevoke.ID)}>`;
   if (r.deleteRange !== undefined) return `${head}delete_range:<${deleteText(r.deleteRange)}> `;
   if (r.compaction !== undefined)

@@ -41,16 +41,33 @@ interface SlowRequest {
 export const isSlow = (server: ServerState, since: SimTime): boolean =>
   server.out.now - since > settingsOf(server.config).warningApplyMicros;
 
-function warnOfSlow(server: ServerState, since: SimTime, { prefix, request, response, error }: SlowRequest, cause: EventId): void {
+function warnOfSlow(
+  server: ServerState,
+  since: SimTime,
+  { prefix, request, response, error }: SlowRequest,
+  cause: EventId,
+): void {
   server.metrics.add('slowApplies');
   const expected = goDuration(settingsOf(server.config).warningApplyMicros);
-  const fields = { took: goDuration(server.out.now - since), 'expected-duration': expected, prefix, request, response };
-  server.out.log('slow-apply', error === undefined ? fields : { ...fields, error: innerText(error.message) }, cause);
+  const fields = {
+    took: goDuration(server.out.now - since),
+    'expected-duration': expected,
+    prefix,
+    request,
+    response,
+  };
+  server.out.log(
+    'slow-apply',
+    error === undefined ? fields : { ...fields, error: innerText(error.message) },
+    cause,
+  );
 }
 
 /** The stores' own errors, before they are made ones of the API. */
 const innerText = (message: string): string =>
-  message.replace(/^etcdserver: mvcc:/, 'mvcc:').replace(/^etcdserver: requested lease not found$/, 'lease not found');
+  message
+    .replace(/^etcdserver: mvcc:/, 'mvcc:')
+    .replace(/^etcdserver: requested lease not found$/, 'lease not found');
 
 /** A request of the log and what came of it. */
 export interface AppliedEntry {
@@ -59,9 +76,24 @@ export interface AppliedEntry {
 }
 
 /** An entry was applied: the first one behind a lock that was held. */
-export function warnOfSlowApply(server: ServerState, since: SimTime, { request, outcome }: AppliedEntry, cause: EventId): void {
+export function warnOfSlowApply(
+  server: ServerState,
+  since: SimTime,
+  { request, outcome }: AppliedEntry,
+  cause: EventId,
+): void {
   const response = outcome.ok ? applyResult(server, outcome.response) : '';
-  warnOfSlow(server, since, { prefix: '', request: requestText(request), response, error: outcome.ok ? undefined : outcome.error }, cause);
+  warnOfSlow(
+    server,
+    since,
+    {
+      prefix: '',
+      request: requestText(request),
+      response,
+      error: outcome.ok ? undefined : outcome.error,
+    },
+    cause,
+  );
 }
 
 const CODECS = {
@@ -97,13 +129,36 @@ export function warnOfSlowRead(
   if (!isSlow(server, since)) return;
   const error = 'error' in outcome ? outcome.error : undefined;
   if (method === KVService.Range.path) {
-    const response = 'response' in outcome ? rangeResult(RangeResponse.create(withRevision(server, outcome.response))) : '';
-    warnOfSlow(server, since, { prefix: 'read-only range ', request: rangeText(RangeRequest.decode(body)), response, error }, cause);
+    const response =
+      'response' in outcome
+        ? rangeResult(RangeResponse.create(withRevision(server, outcome.response)))
+        : '';
+    warnOfSlow(
+      server,
+      since,
+      {
+        prefix: 'read-only range ',
+        request: rangeText(RangeRequest.decode(body)),
+        response,
+        error,
+      },
+      cause,
+    );
   } else if (method === KVService.Txn.path) {
-    const response = 'response' in outcome ? txnResult(TxnResponse.create(withRevision(server, outcome.response))) : '';
+    const response =
+      'response' in outcome
+        ? txnResult(TxnResponse.create(withRevision(server, outcome.response)))
+        : '';
     // 3.4 calls a transaction a range here.
-    const prefix = versionRules(server.config).hasNewMethods ? 'read-only txn ' : 'read-only range ';
-    warnOfSlow(server, since, { prefix, request: txnText(TxnRequest.decode(body)), response, error }, cause);
+    const prefix = versionRules(server.config).hasNewMethods
+      ? 'read-only txn '
+      : 'read-only range ';
+    warnOfSlow(
+      server,
+      since,
+      { prefix, request: txnText(TxnRequest.decode(body)), response, error },
+      cause,
+    );
   }
 }
 

@@ -12,8 +12,17 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/server/logging/tls-log.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
-import { knownDatabase, type ServerState, type StateMachine } from '#etcd/server/state/server-state.ts';
-import { metricsUrlsOf, quotaOf, type ServerSettings, settingsOf } from '#etcd/server/contract/settings.ts';
+import {
+  knownDatabase,
+  type ServerState,
+  type StateMachine,
+} from '#etcd/server/state/server-state.ts';
+import {
+  metricsUrlsOf,
+  quotaOf,
+  type ServerSettings,
+  settingsOf,
+} from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Files of a kind that etcd keeps (`--max-snapshots`, `--max-wals`). */
@@ -23,7 +32,9 @@ const U32_MAX = 4_294_967_295;
 
 const hostOf = (url: string): string => url.replace(/^[a-z]+:\/\//, '');
 
-function compactionFields({ autoCompaction }: ServerSettings): Readonly<Record<string, Serializable>> {
+function compactionFields({
+  autoCompaction,
+}: ServerSettings): Readonly<Record<string, Serializable>> {
   const { mode } = autoCompaction;
   const retention =
     mode === 'periodic'
@@ -74,10 +85,20 @@ function gatesOf({ settings = {} }: MemberConfig): string {
  * The long line with every setting. Deviation: Go's version, the commit and the processors are those of the reference
  * runs.
  */
-function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<Record<string, Serializable>> {
+function settingFields(
+  config: MemberConfig,
+  isInitialized: boolean,
+): Readonly<Record<string, Serializable>> {
   const settings = settingsOf(config);
-  const { serverVersion, buildGoVersion, hasNewMethods: isNewer, logsBootstrap: isNewest } = versionRules(config);
-  const cluster = config.initialCluster.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
+  const {
+    serverVersion,
+    buildGoVersion,
+    hasNewMethods: isNewer,
+    logsBootstrap: isNewest,
+  } = versionRules(config);
+  const cluster = config.initialCluster.flatMap(({ name, peerUrls }) =>
+    peerUrls.map((url) => `${name}=${url}`),
+  );
   return {
     'etcd-version': serverVersion,
     'git-sha': 'Not provided (use ./build instead of go build)',
@@ -111,7 +132,8 @@ function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<R
     'initial-cluster': isInitialized ? '' : cluster.sort().join(','),
     'initial-cluster-state': config.initialClusterState,
     'initial-cluster-token': isInitialized ? '' : config.initialClusterToken,
-    'quota-backend-bytes': config.quotaBackendBytes < 0 ? config.quotaBackendBytes : quotaOf(config),
+    'quota-backend-bytes':
+      config.quotaBackendBytes < 0 ? config.quotaBackendBytes : quotaOf(config),
     'max-request-bytes': config.maxRequestBytes,
     'max-concurrent-streams': U32_MAX,
     'pre-vote': config.preVote,
@@ -130,7 +152,10 @@ function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<R
     ...(isNewest ? DISCOVERY : {}),
     ...(isNewer ? { 'downgrade-check-interval': '5s' } : {}),
     ...(isNewest
-      ? { 'max-learners': config.learnersMax, 'v2-deprecation': settings.skipV2Check === true ? 'write-only-skip-check' : 'write-only' }
+      ? {
+          'max-learners': config.learnersMax,
+          'v2-deprecation': settings.skipV2Check === true ? 'write-only-skip-check' : 'write-only',
+        }
       : {}),
   };
 }
@@ -164,15 +189,28 @@ export function logBootstrap(server: Found): void {
 }
 
 /** What was found in a data directory. @param bytes of the snapshot's file, if there is one */
-export function logRecovered(config: MemberConfig, out: Outbox, { kv, appliedIndex }: StateMachine, commit: number, bytes?: number): void {
+export function logRecovered(
+  config: MemberConfig,
+  out: Outbox,
+  { kv, appliedIndex }: StateMachine,
+  commit: number,
+  bytes?: number,
+): void {
   const isNewest = versionRules(config).logsBootstrap;
   logConsistentIndex(config, out, commit);
   if (bytes === undefined) {
     out.log('no-snapshot');
     if (!isNewest) return;
   } else {
-    out.log('recovered-v2-store', { 'snapshot-index': appliedIndex, 'snapshot-size': humanBytes(bytes) });
-    if (isNewest) out.log('snapshot-backend-skipped', { 'consistent-index': commit, 'snapshot-index': appliedIndex });
+    out.log('recovered-v2-store', {
+      'snapshot-index': appliedIndex,
+      'snapshot-size': humanBytes(bytes),
+    });
+    if (isNewest)
+      out.log('snapshot-backend-skipped', {
+        'consistent-index': commit,
+        'snapshot-index': appliedIndex,
+      });
     logCompactRevision(out, kv.finishedCompactRevision);
   }
   const fields = {
@@ -186,12 +224,20 @@ export function logRecovered(config: MemberConfig, out: Outbox, { kv, appliedInd
 
 function logCompactRevision(out: Outbox, revision: number): void {
   if (revision <= 0) return;
-  const bucket = { 'meta-bucket-name': 'meta', 'meta-bucket-name-key': 'finishedCompactRev', 'restored-compact-revision': revision };
+  const bucket = {
+    'meta-bucket-name': 'meta',
+    'meta-bucket-name-key': 'finishedCompactRev',
+    'restored-compact-revision': revision,
+  };
   out.log('compact-revision-restored', bucket);
 }
 
 /** What 3.6 says of a member besides. @param who how the line calls it */
-export const learnerField = (config: MemberConfig, who: string, isLearner: boolean): Readonly<Record<string, Serializable>> =>
+export const learnerField = (
+  config: MemberConfig,
+  who: string,
+  isLearner: boolean,
+): Readonly<Record<string, Serializable>> =>
   versionRules(config).logsBootstrap ? { [`${who}-is-learner`]: isLearner } : {};
 
 const knownVersion = (server: Found): string | undefined =>
@@ -200,13 +246,22 @@ const knownVersion = (server: Found): string | undefined =>
 /** The members and the version that are known before the log is applied. */
 function logKnownCluster(server: Found): void {
   const { config, out, machine } = server;
-  const members = knownDatabase(server, 0)?.members ?? machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
-  const ids = { 'cluster-id': formatId(server.clusterId), 'local-member-id': formatId(server.self) };
+  const members =
+    knownDatabase(server, 0)?.members ??
+    machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
+  const ids = {
+    'cluster-id': formatId(server.clusterId),
+    'local-member-id': formatId(server.self),
+  };
   const version = knownVersion(server);
   if (version !== undefined) out.log('enabled-capabilities', { 'cluster-version': version });
   for (const { id, peerUrls, isLearner } of members) {
     const peer = { 'recovered-remote-peer-id': id, 'recovered-remote-peer-urls': peerUrls };
-    out.log('recovered-member', { ...ids, ...peer, ...learnerField(config, 'recovered-remote-peer', isLearner) });
+    out.log('recovered-member', {
+      ...ids,
+      ...peer,
+      ...learnerField(config, 'recovered-remote-peer', isLearner),
+    });
   }
   if (version !== undefined) out.log('version-from-store', { 'cluster-version': version });
 }
@@ -219,7 +274,8 @@ export function logStores(server: ServerState): void {
   if (!versionRules(config).logsBootstrap) logKnownCluster(server);
   out.log('simple-token');
   logCompactRevision(out, kv.finishedCompactRevision);
-  if (versionRules(config).hasNewMethods) out.log('kvstore-restored', { 'current-rev': kv.currentRevision });
+  if (versionRules(config).hasNewMethods)
+    out.log('kvstore-restored', { 'current-rev': kv.currentRevision });
   logQuota(config, out);
   out.log('starting-server', {
     'local-member-id': formatId(server.self),
@@ -245,14 +301,20 @@ export function logListeners(server: ServerState): void {
   const { config, out } = server;
   const isNewer = versionRules(config).hasNewMethods;
   // The peers' port of 3.6 speaks no gRPC.
-  if (isNewer && !versionRules(config).logsBootstrap) out.log('grpc-status', { service: '', status: 'SERVING' });
+  if (isNewer && !versionRules(config).logsBootstrap)
+    out.log('grpc-status', { service: '', status: 'SERVING' });
   const purged = [
     ['snap', 'snap.db'],
     ['snap', 'snap'],
     ['wal', 'wal'],
   ] as const;
   for (const [folder, suffix] of purged)
-    out.log('purging', { dir: `${config.dataDir}/member/${folder}`, suffix, max: KEPT_FILES_MAX, interval: PURGE_INTERVAL });
+    out.log('purging', {
+      dir: `${config.dataDir}/member/${folder}`,
+      suffix,
+      max: KEPT_FILES_MAX,
+      interval: PURGE_INTERVAL,
+    });
   logTls(config, out, 'client');
   out.log('now-serving', {
     'local-member-id': formatId(server.self),

@@ -18,7 +18,13 @@ interface PortTls {
 
 const portTls = (s: ServerSettings, kind: PortKind): PortTls =>
   kind === 'client'
-    ? { cert: s.certFile, key: s.keyFile, trusted: s.trustedCaFile, asksClients: s.clientCertAuth === true, isAuto: s.autoTls === true }
+    ? {
+        cert: s.certFile,
+        key: s.keyFile,
+        trusted: s.trustedCaFile,
+        asksClients: s.clientCertAuth === true,
+        isAuto: s.autoTls === true,
+      }
     : {
         cert: s.peerCertFile,
         key: s.peerKeyFile,
@@ -36,7 +42,8 @@ function tlsOf(config: MemberConfig, kind: PortKind): PortTls | undefined {
 const isSecure = (url: string): boolean => url.startsWith('https://');
 
 /** Whether a client's port speaks TLS at an address. */
-export const isServedSecurely = (config: MemberConfig, url: string): boolean => isSecure(url) && tlsOf(config, 'client') !== undefined;
+export const isServedSecurely = (config: MemberConfig, url: string): boolean =>
+  isSecure(url) && tlsOf(config, 'client') !== undefined;
 
 /** A port's certificates, and what is made of them. Those of `--auto-tls` lie in the data directory. */
 export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void {
@@ -45,9 +52,16 @@ export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void 
   if (tls === undefined || (kind === 'peer' && !urls.some(isSecure))) return;
   const folder = `${config.dataDir}/fixtures/${kind}`;
   const isMade = tls.isAuto && tls.cert === undefined;
-  const { cert = isMade ? `${folder}/cert.pem` : '', key = isMade ? `${folder}/key.pem` : '', trusted = '', asksClients } = tls;
+  const {
+    cert = isMade ? `${folder}/cert.pem` : '',
+    key = isMade ? `${folder}/key.pem` : '',
+    trusted = '',
+    asksClients,
+  } = tls;
   const shown = isMade ? [cert, key] : ['', ''];
-  const own = versionRules(config).hasNewMethods ? ` client-cert=${shown[0] ?? ''}, client-key=${shown[1] ?? ''},` : '';
+  const own = versionRules(config).hasNewMethods
+    ? ` client-cert=${shown[0] ?? ''}, client-key=${shown[1] ?? ''},`
+    : '';
   out.log(kind === 'peer' ? 'peer-tls' : 'client-tls', {
     'tls-info': `cert = ${cert}, key = ${key},${own} trusted-ca = ${trusted}, client-cert-auth = ${asksClients}, crl-file = `,
     'cipher-suites': [],
@@ -55,14 +69,25 @@ export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void 
 }
 
 /** Before the server is set up: certificates that it makes itself, and those that a plain port has no use for. */
-export function logCertificates(config: MemberConfig, out: Outbox, kind: PortKind, isInitialized: boolean): void {
+export function logCertificates(
+  config: MemberConfig,
+  out: Outbox,
+  kind: PortKind,
+  isInitialized: boolean,
+): void {
   const tls = tlsOf(config, kind);
   if (tls === undefined) return;
   const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
   for (const url of urls)
     if (!isSecure(url)) {
-      const text = 'scheme is HTTP while key and cert files are present; ignoring key and cert files';
-      out.log('certificates-ignored', { [`${kind}-url`]: url }, out.cause, kind === 'peer' ? text : undefined);
+      const text =
+        'scheme is HTTP while key and cert files are present; ignoring key and cert files';
+      out.log(
+        'certificates-ignored',
+        { [`${kind}-url`]: url },
+        out.cause,
+        kind === 'peer' ? text : undefined,
+      );
     }
   if (!tls.isAuto || tls.cert !== undefined || isInitialized) return;
   const folder = `${config.dataDir}/fixtures/${kind}`;
@@ -74,7 +99,11 @@ export function logCertificates(config: MemberConfig, out: Outbox, kind: PortKin
 type ComplaintItem = Extract<InboxItem, { readonly type: 'complaint' }>;
 
 /** 3.4 does not tell its ports apart. */
-export function logComplaint(config: MemberConfig, out: Outbox, { line, fields, cause }: ComplaintItem): void {
+export function logComplaint(
+  config: MemberConfig,
+  out: Outbox,
+  { line, fields, cause }: ComplaintItem,
+): void {
   const isOld = !versionRules(config).hasNewMethods && line.startsWith('rejected-');
   const known: Readonly<Record<string, Serializable>> = fields;
   out.log(line, known, cause, isOld ? 'rejected connection' : undefined);

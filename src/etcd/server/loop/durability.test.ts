@@ -5,12 +5,14 @@ import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
-const put = (c: TestCluster, i: number, key: string, value = 'v') => c.call(i, KVService.Put, { key: utf8(key), value: utf8(value) });
+const put = (c: TestCluster, i: number, key: string, value = 'v') =>
+  c.call(i, KVService.Put, { key: utf8(key), value: utf8(value) });
 const value = (c: TestCluster, i: number, key: string): string | undefined => {
   const kv = c.call(i, KVService.Range, { key: utf8(key) }).response?.kvs[0];
   return kv === undefined ? undefined : fromUtf8(kv.value);
 };
-const level = (c: TestCluster): boolean => new Set(c.slots.map((s) => s.status?.applied)).size === 1 && c.leader >= 0;
+const level = (c: TestCluster): boolean =>
+  new Set(c.slots.map((s) => s.status?.applied)).size === 1 && c.leader >= 0;
 
 describe('what was acknowledged', () => {
   it('is there after all members lost power', () => {
@@ -55,7 +57,10 @@ describe('what was acknowledged', () => {
 
 describe('snapshots', () => {
   it('bring back a member whose entries the others have dropped', () => {
-    const c = new TestCluster({ nodes: 3, config: { snapshotCount: 10, snapshotCatchUpEntries: 2 } }).boot();
+    const c = new TestCluster({
+      nodes: 3,
+      config: { snapshotCount: 10, snapshotCatchUpEntries: 2 },
+    }).boot();
     const lagging = (c.leader + 1) % 3;
     c.kill(lagging);
     for (let i = 0; i < 60; i++) expect(put(c, c.leader, `k${i}`).code).toBe(0);
@@ -76,7 +81,10 @@ describe('snapshots', () => {
   });
 
   it('and the log behind them restore a single member', () => {
-    const c = new TestCluster({ nodes: 1, config: { snapshotCount: 5, snapshotCatchUpEntries: 2, walSegmentBytes: 512 } }).boot();
+    const c = new TestCluster({
+      nodes: 1,
+      config: { snapshotCount: 5, snapshotCatchUpEntries: 2, walSegmentBytes: 512 },
+    }).boot();
     for (let i = 0; i < 30; i++) put(c, 0, `k${i}`);
     c.kill(0, { powerLoss: true });
     c.start(0);
@@ -141,18 +149,21 @@ it("a corrupted log is refused in etcd's words", () => {
 });
 
 describe('a failing disk', () => {
-  it.each(['fsync', 'full', 'io'] as const)('stops the member at once, before it acknowledges anything: %s', (fault) => {
-    const c = new TestCluster({ nodes: 1 }).boot();
-    const slot = c.slots[0];
-    if (slot === undefined) throw new Error('no member');
-    if (fault === 'io')
-      slot.disk.append = (name) => {
-        throw new DiskError('io', 'write: input/output error', name);
-      };
-    slot.disk.faults = { full: fault === 'full', failFsync: fault === 'fsync' };
-    const id = c.open(0, KVService.Put, KVService.Put.request.create({ key: utf8('a') }));
-    c.run(100 * MS);
-    expect(slot.halt?.type).toBe('disk');
-    expect(c.record(id).end).toBeUndefined();
-  });
+  it.each(['fsync', 'full', 'io'] as const)(
+    'stops the member at once, before it acknowledges anything: %s',
+    (fault) => {
+      const c = new TestCluster({ nodes: 1 }).boot();
+      const slot = c.slots[0];
+      if (slot === undefined) throw new Error('no member');
+      if (fault === 'io')
+        slot.disk.append = (name) => {
+          throw new DiskError('io', 'write: input/output error', name);
+        };
+      slot.disk.faults = { full: fault === 'full', failFsync: fault === 'fsync' };
+      const id = c.open(0, KVService.Put, KVService.Put.request.create({ key: utf8('a') }));
+      c.run(100 * MS);
+      expect(slot.halt?.type).toBe('disk');
+      expect(c.record(id).end).toBeUndefined();
+    },
+  );
 });

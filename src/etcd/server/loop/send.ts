@@ -11,14 +11,24 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { snapshotToSend } from '#etcd/server/snapshot/raft-snapshots.ts';
 
-export function sendMessages(server: ServerState, messages: readonly Message[], cause: EventId): void {
+export function sendMessages(
+  server: ServerState,
+  messages: readonly Message[],
+  cause: EventId,
+): void {
   let lastAck: Message | undefined;
   for (const message of messages) if (message.type === 'MsgAppResp') lastAck = message;
   for (const message of messages) {
     if (message.type === 'MsgAppResp' && message !== lastAck && !message.reject) continue;
     if (server.machine.cluster.isRemoved(message.to)) continue;
     if (message.type === 'MsgHeartbeat') watchBeat(server, message, cause);
-    send(server, message.type === 'MsgSnap' ? { ...message, snapshot: snapshotToSend(server, message.to, cause) } : message, cause);
+    send(
+      server,
+      message.type === 'MsgSnap'
+        ? { ...message, snapshot: snapshotToSend(server, message.to, cause) }
+        : message,
+      cause,
+    );
   }
 }
 
@@ -44,7 +54,12 @@ function send(server: ServerState, message: Message, cause: EventId): void {
       message: message.type,
       term: message.term,
       logTerm: 'logTerm' in message ? message.logTerm : 0,
-      index: 'index' in message ? message.index : message.type === 'MsgSnap' ? message.snapshot.index : 0,
+      index:
+        'index' in message
+          ? message.index
+          : message.type === 'MsgSnap'
+            ? message.snapshot.index
+            : 0,
       entries: 'entries' in message ? message.entries.length : 0,
       commit: 'commit' in message ? message.commit : 0,
       reject: 'reject' in message && message.reject,

@@ -12,7 +12,13 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import { type EventId, NO_EVENT, simTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { assert } from '#base/assert.ts';
-import { APPEND_THREAD, APPLY_THREAD, type Message, type MsgStorageAppend, type MsgStorageApply } from '#etcd/raft/message.ts';
+import {
+  APPEND_THREAD,
+  APPLY_THREAD,
+  type Message,
+  type MsgStorageAppend,
+  type MsgStorageApply,
+} from '#etcd/raft/message.ts';
 import type { Ready } from '#etcd/raft/ready.ts';
 import { applyWaiting, onBackendSaved, scheduleApply } from '#etcd/server/apply/queue.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
@@ -23,14 +29,19 @@ import type { PendingSave } from '#etcd/server/state/saves.ts';
 import { proposeQueued } from '#etcd/server/proposals/propose.ts';
 import { onReadState, startReadRound } from '#etcd/server/kv/read-index.ts';
 import { sendMessages } from '#etcd/server/loop/send.ts';
-import { installSnapshot, saveReceivedSnapshot, snapshotIfDue } from '#etcd/server/snapshot/raft-snapshots.ts';
+import {
+  installSnapshot,
+  saveReceivedSnapshot,
+  snapshotIfDue,
+} from '#etcd/server/snapshot/raft-snapshots.ts';
 
 /** A flush of the write-ahead log that takes longer is complained of, µs. */
 const FSYNC_WARNING_MICROS = 1_000_000;
 
 const isAsync = (server: ServerState): boolean => server.config.storage === 'async';
 /** Whether etcd's loop stands still. */
-const isBlocked = (server: ServerState): boolean => !isAsync(server) && server.loop.saves.length > 0;
+const isBlocked = (server: ServerState): boolean =>
+  !isAsync(server) && server.loop.saves.length > 0;
 
 /** Does everything that can be done without waiting. */
 export function drive(server: ServerState): void {
@@ -53,7 +64,8 @@ function handleCommon(server: ServerState, ready: Ready): void {
 }
 
 /** Answers must not leave before what they promise is durable, whoever sends them. */
-const isPromise = ({ type }: Message): boolean => type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
+const isPromise = ({ type }: Message): boolean =>
+  type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
 
 function handleSync(server: ServerState, ready: Ready): void {
   handleCommon(server, ready);
@@ -101,11 +113,20 @@ function appendAsync(
   mustSync: boolean,
   cause: EventId,
 ): void {
-  submit(server, { entries, hardState, snapshot, messages: responses, committed: [] }, mustSync || snapshot !== undefined, cause);
+  submit(
+    server,
+    { entries, hardState, snapshot, messages: responses, committed: [] },
+    mustSync || snapshot !== undefined,
+    cause,
+  );
   completeInOrder(server, cause);
 }
 
-function applyAsync(server: ServerState, { entries, responses }: MsgStorageApply, cause: EventId): void {
+function applyAsync(
+  server: ServerState,
+  { entries, responses }: MsgStorageApply,
+  cause: EventId,
+): void {
   scheduleApply(server, entries, commitCause(server, cause), responses);
 }
 
@@ -129,14 +150,36 @@ function submit(
   let event = cause;
   if (bytes > 0) {
     const { term, vote, commit } = hardState ?? server.wal.position.state;
-    const fields = { op, bytes, entries: entries.length, lastIndex: server.wal.lastIndex, term, vote, commit, sync: needsFlush };
+    const fields = {
+      op,
+      bytes,
+      entries: entries.length,
+      lastIndex: server.wal.lastIndex,
+      term,
+      vote,
+      commit,
+      sync: needsFlush,
+    };
     event = server.out.emit('save-submitted', fields, cause);
   }
   server.metrics.add('walBytes', bytes);
-  if (needsFlush) server.out.save({ op, target: snapshot === undefined ? 'wal' : 'snapshot', bytes, event });
+  if (needsFlush)
+    server.out.save({ op, target: snapshot === undefined ? 'wal' : 'snapshot', bytes, event });
   const isDone =
-    !needsFlush || isRuleDisabled(server.config, 'ack-before-flush') || (isRuleDisabled(server.config, 'ack-alone') && isAlone(server));
-  const save = { op, entries, hardState, snapshot, messages, committed, event, since: server.out.now, isDone };
+    !needsFlush ||
+    isRuleDisabled(server.config, 'ack-before-flush') ||
+    (isRuleDisabled(server.config, 'ack-alone') && isAlone(server));
+  const save = {
+    op,
+    entries,
+    hardState,
+    snapshot,
+    messages,
+    committed,
+    event,
+    since: server.out.now,
+    isDone,
+  };
   server.loop.saves.push(save);
   return save;
 }
@@ -164,7 +207,11 @@ function noteFsync(server: ServerState, { snapshot, since }: PendingSave, event:
   const took = server.out.now - since;
   server.metrics.observe(snapshot === undefined ? 'walFsync' : 'snapshotFsync', took);
   if (took > FSYNC_WARNING_MICROS)
-    server.out.log('slow-fdatasync', { took: goDuration(took), 'expected-duration': goDuration(FSYNC_WARNING_MICROS) }, event);
+    server.out.log(
+      'slow-fdatasync',
+      { took: goDuration(took), 'expected-duration': goDuration(FSYNC_WARNING_MICROS) },
+      event,
+    );
 }
 
 function completeInOrder(server: ServerState, cause: EventId): void {
@@ -172,7 +219,10 @@ function completeInOrder(server: ServerState, cause: EventId): void {
 }
 
 function complete(server: ServerState, save: PendingSave, cause: EventId): void {
-  assert(server.loop.saves[0] === save, () => `save ${save.op} completes before ${server.loop.saves[0]?.op}`);
+  assert(
+    server.loop.saves[0] === save,
+    () => `save ${save.op} completes before ${server.loop.saves[0]?.op}`,
+  );
   server.loop.saves.shift();
   hitCrashPoint(server, 'raftAfterSave');
   if (save.snapshot !== undefined) {
@@ -183,13 +233,15 @@ function complete(server: ServerState, save: PendingSave, cause: EventId): void 
   if (save.hardState !== undefined) server.log.setHardState(save.hardState);
   scheduleApply(server, save.committed, cause);
   // What a leader sends here are promises that it makes itself, in etcd with the rest.
-  if (save.messages.length > 0 && !isLeader(server)) hitCrashPoint(server, 'raftBeforeFollowerSend');
+  if (save.messages.length > 0 && !isLeader(server))
+    hitCrashPoint(server, 'raftBeforeFollowerSend');
   sendMessages(
     server,
     save.messages.filter(({ to }) => to !== server.self),
     cause,
   );
-  if (isAsync(server)) for (const message of save.messages) if (message.to === server.self) server.raft.step(message);
+  if (isAsync(server))
+    for (const message of save.messages) if (message.to === server.self) server.raft.step(message);
   if (!isAsync(server)) server.raft.advance();
 }
 
@@ -237,7 +289,8 @@ export function setElectionTimer(server: ServerState, ticks: number): void {
 const commitCause = (server: ServerState, cause: EventId): EventId =>
   server.loop.commitEvent === NO_EVENT ? cause : server.loop.commitEvent;
 
-export const electionTicks = (server: ServerState): number => Math.round(server.config.electionMicros / server.config.heartbeatMicros);
+export const electionTicks = (server: ServerState): number =>
+  Math.round(server.config.electionMicros / server.config.heartbeatMicros);
 
 export const tickFields = (server: ServerState, ticks: number) => ({
   'forward-ticks': ticks,

@@ -52,12 +52,17 @@ export function onTimers(server: ServerState): void {
     server.proposals.take(proposal.id);
     server.metrics.add('proposalsFailed');
     if (proposal.waiter.type === 'publish') {
-      server.out.log('publish-failed', { error: 'etcdserver: request timed out', 'publish-timeout': '7s' }, proposal.event);
+      server.out.log(
+        'publish-failed',
+        { error: 'etcdserver: request timed out', 'publish-timeout': '7s' },
+        proposal.event,
+      );
       publish(server, cause);
     } else if (proposal.waiter.type === 'compactor') onAutoCompacted(server, error, proposal.event);
     else failProposal(server, proposal, error, proposal.event);
   }
-  if (server.loop.versionCheckAt > 0 && now >= server.loop.versionCheckAt) checkVersion(server, cause);
+  if (server.loop.versionCheckAt > 0 && now >= server.loop.versionCheckAt)
+    checkVersion(server, cause);
   onDefragmentTimer(server);
   onNoLeaderTimer(server, cause);
   onCallDeadlines(server);
@@ -82,12 +87,15 @@ export function onTimers(server: ServerState): void {
 export function armTimers(server: ServerState): void {
   const { kv } = server.machine;
   const { now } = server.out;
-  if (kv.needsSync && server.loop.watchSyncAt === 0) server.loop.watchSyncAt = simTime(now + millis(SYNC_PAUSE_MILLIS));
+  if (kv.needsSync && server.loop.watchSyncAt === 0)
+    server.loop.watchSyncAt = simTime(now + millis(SYNC_PAUSE_MILLIS));
   armSync(server);
   const { uncommitted } = kv.size;
   const { backendBatchLimit, backendBatchMicros } = settingsOf(server.config);
-  if (uncommitted >= backendBatchLimit && server.loop.backend.type === 'idle') commitBackend(server);
-  else if (uncommitted > 0 && server.loop.backendCommitAt === 0) server.loop.backendCommitAt = simTime(now + backendBatchMicros);
+  if (uncommitted >= backendBatchLimit && server.loop.backend.type === 'idle')
+    commitBackend(server);
+  else if (uncommitted > 0 && server.loop.backendCommitAt === 0)
+    server.loop.backendCommitAt = simTime(now + backendBatchMicros);
 }
 
 /** Victims whose stream has room again wait for their next turn; a stream that nobody reads wakes nobody. */
@@ -111,13 +119,15 @@ function onLeaseTimer(server: ServerState): void {
 }
 
 /** The earlier of two times, of which the second may not be set. */
-const sooner = (at: number, time: SimTime | undefined): number => (time !== undefined && time > 0 && time < at ? time : at);
+const sooner = (at: number, time: SimTime | undefined): number =>
+  time !== undefined && time > 0 && time < at ? time : at;
 
 /** When the member wants to be woken. */
 export function nextWake(server: ServerState): SimTime {
   const { loop, checks } = server;
   // A member that compares its data first does nothing else; what has been due meanwhile is done afterwards.
-  if (isBeforeStart(server)) return simTime(Math.max(checks.round?.deadline ?? 0, server.out.now + 1));
+  if (isBeforeStart(server))
+    return simTime(Math.max(checks.round?.deadline ?? 0, server.out.now + 1));
   let at: number = sooner(loop.nextTickAt, loop.forwardTicksAt);
   at = sooner(at, server.proposals.nextDeadline());
   at = sooner(at, nextReadTimer(server));

@@ -7,7 +7,11 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 /** One thing done to the cluster; members and times are taken modulo. */
 type Action =
   | { readonly type: 'put'; readonly member: number; readonly key: number }
-  | { readonly type: 'delete' | 'get' | 'watch' | 'lease' | 'compact'; readonly member: number; readonly key: number }
+  | {
+      readonly type: 'delete' | 'get' | 'watch' | 'lease' | 'compact';
+      readonly member: number;
+      readonly key: number;
+    }
   | { readonly type: 'kill' | 'start' | 'cut' | 'heal'; readonly member: number }
   | { readonly type: 'run'; readonly millis: number };
 
@@ -18,16 +22,31 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   {
     weight: 4,
     arbitrary: fc.record({
-      type: fc.constantFrom('delete' as const, 'get' as const, 'watch' as const, 'lease' as const, 'compact' as const),
+      type: fc.constantFrom(
+        'delete' as const,
+        'get' as const,
+        'watch' as const,
+        'lease' as const,
+        'compact' as const,
+      ),
       member,
       key,
     }),
   },
   {
     weight: 2,
-    arbitrary: fc.record({ type: fc.constantFrom('kill' as const, 'start' as const, 'cut' as const, 'heal' as const), member }),
+    arbitrary: fc.record({
+      type: fc.constantFrom('kill' as const, 'start' as const, 'cut' as const, 'heal' as const),
+      member,
+    }),
   },
-  { weight: 5, arbitrary: fc.record({ type: fc.constant('run' as const), millis: fc.integer({ min: 1, max: 700 }) }) },
+  {
+    weight: 5,
+    arbitrary: fc.record({
+      type: fc.constant('run' as const),
+      millis: fc.integer({ min: 1, max: 700 }),
+    }),
+  },
 );
 
 function act(c: TestCluster, a: Action): void {
@@ -56,7 +75,15 @@ function request(c: TestCluster, a: Extract<Action, { key: number }>): void {
   const name = utf8(`k${a.key}`);
   switch (a.type) {
     case 'put':
-      c.open(a.member, KVService.Put, KVService.Put.request.create({ key: name, value: utf8(`${c.now}`), lease: a.key === 0 ? 9n : 0n }));
+      c.open(
+        a.member,
+        KVService.Put,
+        KVService.Put.request.create({
+          key: name,
+          value: utf8(`${c.now}`),
+          lease: a.key === 0 ? 9n : 0n,
+        }),
+      );
       return;
     case 'delete':
       c.open(a.member, KVService.DeleteRange, KVService.DeleteRange.request.create({ key: name }));
@@ -65,10 +92,18 @@ function request(c: TestCluster, a: Extract<Action, { key: number }>): void {
       c.open(a.member, KVService.Range, KVService.Range.request.create({ key: name }));
       return;
     case 'lease':
-      c.open(a.member, LeaseService.LeaseGrant, LeaseService.LeaseGrant.request.create({ TTL: 2n, ID: 9n }));
+      c.open(
+        a.member,
+        LeaseService.LeaseGrant,
+        LeaseService.LeaseGrant.request.create({ TTL: 2n, ID: 9n }),
+      );
       return;
     case 'compact':
-      c.open(a.member, KVService.Compact, KVService.Compact.request.create({ revision: BigInt(a.key + 1) }));
+      c.open(
+        a.member,
+        KVService.Compact,
+        KVService.Compact.request.create({ revision: BigInt(a.key + 1) }),
+      );
       return;
     case 'watch': {
       const value = {
@@ -97,7 +132,10 @@ describe('a member restored from its checkpoint', () => {
           fc.integer({ min: 0, max: 900 }),
           (actions, swaps, warmup) => {
             const make = (): TestCluster => {
-              const c = new TestCluster({ nodes: 3, config: { storage, snapshotCount: 8, snapshotCatchUpEntries: 2 } });
+              const c = new TestCluster({
+                nodes: 3,
+                config: { storage, snapshotCount: 8, snapshotCatchUpEntries: 2 },
+              });
               c.run(warmup * MS);
               return c;
             };
@@ -105,7 +143,8 @@ describe('a member restored from its checkpoint', () => {
             const swapped = make();
             actions.forEach((a, i) => {
               act(original, a);
-              if (swaps.includes(i)) for (let server = 0; server < 3; server++) swapped.swap(server);
+              if (swaps.includes(i))
+                for (let server = 0; server < 3; server++) swapped.swap(server);
               act(swapped, a);
             });
             original.run(1500 * MS);
@@ -114,7 +153,9 @@ describe('a member restored from its checkpoint', () => {
             expect(original.slots.map((s) => s.halt)).toEqual([undefined, undefined, undefined]);
             expect(equalBytes(concatBytes(swapped.trace), concatBytes(original.trace))).toBe(true);
             for (let server = 0; server < 3; server++)
-              expect(swapped.slots[server]?.member?.digest()).toBe(original.slots[server]?.member?.digest());
+              expect(swapped.slots[server]?.member?.digest()).toBe(
+                original.slots[server]?.member?.digest(),
+              );
           },
         ),
         { numRuns: 40 },

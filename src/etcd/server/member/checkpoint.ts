@@ -7,7 +7,14 @@ import { AutoCompactor } from '#etcd/server/state/compactor.ts';
 import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
 import type { ForwardedCall, LeaseQuestion, LeaseWait } from '#etcd/server/state/waits.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { MICROS_PER_SECOND, eventIdFromNumber, logIndex, nodeId, NO_NODE, simTime } from '#base/brand.ts';
+import {
+  MICROS_PER_SECOND,
+  eventIdFromNumber,
+  logIndex,
+  nodeId,
+  NO_NODE,
+  simTime,
+} from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
@@ -19,7 +26,12 @@ import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { decodeWalPosition, encodeWalPosition, Wal } from '#etcd/wal/wal.ts';
 import { Tokens } from '#etcd/auth/tokens.ts';
-import { readApplyJob, readBackendWork, writeApplyJob, writeBackendWork } from '#etcd/server/backend/codec.ts';
+import {
+  readApplyJob,
+  readBackendWork,
+  writeApplyJob,
+  writeBackendWork,
+} from '#etcd/server/backend/codec.ts';
 import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
 import { CorruptionChecks } from '#etcd/server/state/corruption.ts';
 import { Calls } from '#etcd/server/state/calls.ts';
@@ -29,7 +41,13 @@ import { Metrics } from '#etcd/server/state/metrics.ts';
 import { readMachine, storeProfile, writeMachine } from '#etcd/server/snapshot/image.ts';
 import { readTransfer, writeTransfer } from '#etcd/server/cluster/leader-transfer.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
-import { loopOf, machineOf, partsOf, type LoopState, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  loopOf,
+  machineOf,
+  partsOf,
+  type LoopState,
+  type ServerState,
+} from '#etcd/server/state/server-state.ts';
 import { Peers } from '#etcd/server/state/peers.ts';
 import { readPendingSave, writePendingSave } from '#etcd/server/state/saves.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';
@@ -99,7 +117,9 @@ export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
       .bool(f.isSent ?? false),
   );
   // Waits are plain data; their type has no index signature.
-  writeList(w, server.leaseWaits, (out, wait) => out.bytes(encodePlain(wait as unknown as Serializable))); // see above
+  writeList(w, server.leaseWaits, (out, wait) =>
+    out.bytes(encodePlain(wait as unknown as Serializable)),
+  ); // see above
   writeList(w, server.transfers, writeTransfer);
   writeList(w, server.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
   w.bool(server.loop.isSnapshotForced).varint(server.loop.recoveredCommit);
@@ -108,7 +128,13 @@ export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
 }
 
 /** @throws DecodeError */
-export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, bytes: Bytes, blocks?: readonly Bytes[]): ServerState {
+export function restoreParts(
+  config: MemberConfig,
+  info: StartInfo,
+  disk: Disk,
+  bytes: Bytes,
+  blocks?: readonly Bytes[],
+): ServerState {
   const source = blocks === undefined ? undefined : new BlockSource(blocks);
   const r = new Reader(bytes);
   const form = readForm(r, 'member checkpoint', FORM);
@@ -118,14 +144,27 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
   out.wallOffset = r.f64();
   out.clusterId = clusterId;
   const ids = RequestIds.restore(self, r.u64());
-  const wal = Wal.resume(disk, { nodeId: self, clusterId }, config.walSegmentBytes, decodeWalPosition(r));
+  const wal = Wal.resume(
+    disk,
+    { nodeId: self, clusterId },
+    config.walSegmentBytes,
+    decodeWalPosition(r),
+  );
   const owner: { loop: LoopState | undefined } = { loop: undefined };
   const sink = raftEventSink(out, owner);
-  const { node: raft, storage: log } = restoreState(r.copy(), raftSettings(config, self, sink), source);
+  const { node: raft, storage: log } = restoreState(
+    r.copy(),
+    raftSettings(config, self, sink),
+    source,
+  );
   const image = readMachine(r, config, source);
   const machine = machineOf({
     ...image,
-    kv: new WatchableStore({ profile: storeProfile(config), leases: image.lessor }, image.kv.state(), decodeWatches(r.copy())),
+    kv: new WatchableStore(
+      { profile: storeProfile(config), leases: image.lessor },
+      image.kv.state(),
+      decodeWatches(r.copy()),
+    ),
   });
   const loop = readLoop(r);
   owner.loop = loop;
@@ -162,7 +201,10 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
     halt: undefined,
   });
   if (form >= WITH_VERSIONS) {
-    loop.memberVersions = readList(r, (inner) => ({ id: nodeId(inner.u64()), version: inner.text() }));
+    loop.memberVersions = readList(r, (inner) => ({
+      id: nodeId(inner.u64()),
+      version: inner.text(),
+    }));
     loop.isSnapshotForced = r.bool();
   }
   if (form >= WITH_HEADERS) loop.recoveredCommit = r.varint();
@@ -181,7 +223,11 @@ function readForwarded(r: Reader): ForwardedCall {
 }
 
 function writeLoop(w: Writer, loop: LoopState): void {
-  w.varint(loop.nextTickAt).varint(loop.tickedAt).bool(loop.isTickHeld).varint(loop.forwardTicksAt).varint(loop.lastOp);
+  w.varint(loop.nextTickAt)
+    .varint(loop.tickedAt)
+    .bool(loop.isTickHeld)
+    .varint(loop.forwardTicksAt)
+    .varint(loop.lastOp);
   writeList(w, loop.saves, writePendingSave);
   w.varint(loop.knownCommit)
     .varint(loop.commitEvent)
@@ -200,7 +246,9 @@ function writeLoop(w: Writer, loop: LoopState): void {
   writeBackendWork(w, loop.backend);
   writeList(w, loop.applyQueue, writeApplyJob);
   writeList(w, loop.blockedReads, writeRead);
-  writeList(w, loop.compactWaits, (out, { call, revision }) => out.varint(call.client).varint(call.call).varint(revision));
+  writeList(w, loop.compactWaits, (out, { call, revision }) =>
+    out.varint(call.client).varint(call.call).varint(revision),
+  );
   w.varint(loop.syncAt)
     .varint(loop.victimsAt)
     .varint(loop.compactionSince)
@@ -232,7 +280,10 @@ const readLoop = (r: Reader): LoopState =>
     backend: readBackendWork(r),
     applyQueue: readList(r, readApplyJob),
     blockedReads: readList(r, readCallRead),
-    compactWaits: readList(r, (inner) => ({ call: { client: inner.varint(), call: inner.varint() }, revision: inner.varint() })),
+    compactWaits: readList(r, (inner) => ({
+      call: { client: inner.varint(), call: inner.varint() },
+      revision: inner.varint(),
+    })),
     syncAt: simTime(r.varint()),
     victimsAt: simTime(r.varint()),
     compactionSince: simTime(r.varint()),

@@ -12,7 +12,11 @@ it.each([
   [`/${'键'.repeat(60)}/😀`, `/${'键'.repeat(8)}…${'键'.repeat(12)}/😀=running`],
 ])('the label of a put keeps the end of its key: %s', (key, label) => {
   const data = InternalRaftRequest.encode(
-    InternalRaftRequest.create({ put: PutRequest.create({ key: utf8(key), value: utf8('running') }) }),
+    InternalRaftRequest.create({
+      put: PutRequest.create({ key: utf8(key), value: utf8('running') }),
+    }),
   ).finish();
-  expect(describeEntry({ type: 'EntryNormal', term: term(2), index: logIndex(9), data }, () => '').label).toBe(label);
+  expect(
+    describeEntry({ type: 'EntryNormal', term: term(2), index: logIndex(9), data }, () => '').label,
+  ).toBe(label);
 });

@@ -31,10 +31,18 @@ function shortKey(key: Bytes): string {
   return `${[...text].slice(0, KEY_HEAD).join('')}…${[...end].slice(KEY_HEAD + 1 - TEXT_MAX).join('')}`;
 }
 
-const SIGNS = { 'add-node': '+', 'add-learner-node': '+', 'remove-node': '-', 'update-node': '~' } as const;
+const SIGNS = {
+  'add-node': '+',
+  'add-learner-node': '+',
+  'remove-node': '-',
+  'update-node': '~',
+} as const;
 
 /** Kind and label of an entry. @param nameOf a member's name, '' if it is not known */
-export function describeEntry(entry: Entry, nameOf: (id: bigint) => string): Pick<LogCellAnswer, 'kind' | 'label'> {
+export function describeEntry(
+  entry: Entry,
+  nameOf: (id: bigint) => string,
+): Pick<LogCellAnswer, 'kind' | 'label'> {
   if (entry.type !== 'EntryNormal') {
     const [change] = toV2(decodeConfChange(entry.type, entry.data)).changes;
     if (change === undefined) return { kind: 'conf-change', label: 'leave joint' };
@@ -53,22 +61,36 @@ export function describeEntry(entry: Entry, nameOf: (id: bigint) => string): Pic
   }
 }
 
-function describeRequest(r: InternalRaftRequest, nameOf: (id: bigint) => string): Pick<LogCellAnswer, 'kind' | 'label'> {
-  const normal = (label: string): Pick<LogCellAnswer, 'kind' | 'label'> => ({ kind: 'normal', label });
+function describeRequest(
+  r: InternalRaftRequest,
+  nameOf: (id: bigint) => string,
+): Pick<LogCellAnswer, 'kind' | 'label'> {
+  const normal = (label: string): Pick<LogCellAnswer, 'kind' | 'label'> => ({
+    kind: 'normal',
+    label,
+  });
   if (r.put !== undefined) return normal(`${shortKey(r.put.key)}=${shortText(r.put.value)}`);
-  if (r.deleteRange !== undefined) return normal(`del ${shortKey(r.deleteRange.key)}${r.deleteRange.rangeEnd.length > 0 ? '…' : ''}`);
+  if (r.deleteRange !== undefined)
+    return normal(
+      `del ${shortKey(r.deleteRange.key)}${r.deleteRange.rangeEnd.length > 0 ? '…' : ''}`,
+    );
   if (r.txn !== undefined) return normal('txn');
   if (r.compaction !== undefined) return normal(`compact ${r.compaction.revision}`);
-  if (r.leaseGrant !== undefined) return normal(`lease ${formatId(r.leaseGrant.ID)} ${r.leaseGrant.TTL}s`);
+  if (r.leaseGrant !== undefined)
+    return normal(`lease ${formatId(r.leaseGrant.ID)} ${r.leaseGrant.TTL}s`);
   if (r.leaseRevoke !== undefined) return normal(`revoke ${formatId(r.leaseRevoke.ID)}`);
-  if (r.leaseCheckpoint !== undefined) return normal(`checkpoint ${r.leaseCheckpoint.checkpoints.length}`);
+  if (r.leaseCheckpoint !== undefined)
+    return normal(`checkpoint ${r.leaseCheckpoint.checkpoints.length}`);
   if (r.alarm !== undefined) return normal('alarm');
   if (r.v2 !== undefined) {
     const path = textOfBytes(r.v2.Path);
     if (path === VERSION_KEY) return { kind: 'cluster', label: `version ${textOfBytes(r.v2.Val)}` };
     const attributes = parseAttributes(r.v2);
     if (attributes !== undefined)
-      return { kind: 'cluster', label: `publish ${attributes.name === '' ? nameOf(attributes.id) : attributes.name}` };
+      return {
+        kind: 'cluster',
+        label: `publish ${attributes.name === '' ? nameOf(attributes.id) : attributes.name}`,
+      };
     const key = path.startsWith(KEYS) ? ` ${path.slice(KEYS.length) || '/'}` : '';
     return normal(shortText(bytesOfText(`v2 ${r.v2.Method}${key}`)));
   }

@@ -24,8 +24,14 @@ function halted(error: unknown) {
 describe('the end of a member', () => {
   it('by a failed assertion: its log ends with it, and its trace leads back to what it was doing', () => {
     const { halt, lines } = halted(new AssertionError('entry 3 is applied after 5'));
-    expect(lines).toMatchObject([{ message: 'entry 3 is applied after 5', cause: CAUSE, level: 4 }]);
-    expect(halt).toEqual({ type: 'assertion', message: 'entry 3 is applied after 5', event: lines[0]?.id });
+    expect(lines).toMatchObject([
+      { message: 'entry 3 is applied after 5', cause: CAUSE, level: 4 },
+    ]);
+    expect(halt).toEqual({
+      type: 'assertion',
+      message: 'entry 3 is applied after 5',
+      event: lines[0]?.id,
+    });
   });
 
   it.each([
@@ -34,20 +40,28 @@ describe('the end of a member', () => {
     ['', 'commit-failed'],
   ] as const)('by its disk, at %j, in the words of etcd', (file, line) => {
     const { halt, lines } = halted(new DiskError('full', 'write: no space left on device', file));
-    expect(lines).toMatchObject([{ line: LOG_LINES[line].id, message: LOG_LINES[line].message, level: 4 }]);
+    expect(lines).toMatchObject([
+      { line: LOG_LINES[line].id, message: LOG_LINES[line].message, level: 4 },
+    ]);
     expect(halt).toMatchObject({ type: 'disk', event: lines[0]?.id });
   });
 
-  it.each([new StartError('walpb: crc mismatch'), new DecodeError('short')])('by a refused start: %s', (error) => {
-    const { halt, lines } = halted(error);
-    expect(lines.map((l) => l.message)).toEqual(['failed to start etcd', 'discovery failed']);
-    expect(halt.type).toBe('start');
-  });
+  it.each([new StartError('walpb: crc mismatch'), new DecodeError('short')])(
+    'by a refused start: %s',
+    (error) => {
+      const { halt, lines } = halted(error);
+      expect(lines.map((l) => l.message)).toEqual(['failed to start etcd', 'discovery failed']);
+      expect(halt.type).toBe('start');
+    },
+  );
 
   it('at a crash point it says nothing more; a defect of the host is no end of a member', () => {
     const { halt, lines } = halted(new CrashPointReached('raftBeforeSave'));
     expect(lines).toEqual([]);
-    expect(halt).toMatchObject({ type: 'crash-point', message: expect.stringContaining('raftBeforeSave') });
+    expect(halt).toMatchObject({
+      type: 'crash-point',
+      message: expect.stringContaining('raftBeforeSave'),
+    });
     expect(() => halted(new TypeError('x'))).toThrow('x');
   });
 });

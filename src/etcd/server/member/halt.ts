@@ -16,11 +16,20 @@ export const FORCED_FAILURE = 'forced by play crash';
 export function haltOf(error: unknown, out: Outbox): Halt {
   const cause = out.lastRaft ?? out.cause;
   // A process that is killed says nothing more.
-  if (error instanceof CrashPointReached) return { type: 'crash-point', message: error.message, event: cause };
+  if (error instanceof CrashPointReached)
+    return { type: 'crash-point', message: error.message, event: cause };
   if (error instanceof AssertionError)
-    return { type: 'assertion', message: error.message, event: out.log('panic', {}, cause, error.message) };
+    return {
+      type: 'assertion',
+      message: error.message,
+      event: out.log('panic', {}, cause, error.message),
+    };
   if (error instanceof DiskError)
-    return { type: 'disk', message: error.message, event: out.log(lineOf(error), { error: error.message }, cause) };
+    return {
+      type: 'disk',
+      message: error.message,
+      event: out.log(lineOf(error), { error: error.message }, cause),
+    };
   if (!(error instanceof StartError) && !(error instanceof DecodeError)) throw error;
   const { message } = error;
   // The words of etcd's command for any failure of the server.

@@ -9,7 +9,11 @@ import { bytesToKey, isInRange, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { NodeView } from '#etcd/v2store/event.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { AuthAnswer, KeyChangesAnswer, V2KeysAnswer } from '#etcd/server/contract/inspection.ts';
+import type {
+  AuthAnswer,
+  KeyChangesAnswer,
+  V2KeysAnswer,
+} from '#etcd/server/contract/inspection.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
@@ -22,15 +26,21 @@ const WINDOW = 500;
 const V2_NODES_MAX = 2000;
 
 /** Walks back through the store's changes, a window of revisions at a time. */
-export function keyChangesAnswer(server: ServerState, question: Extract<InspectQuery, { type: 'key-changes' }>): KeyChangesAnswer {
+export function keyChangesAnswer(
+  server: ServerState,
+  question: Extract<InspectQuery, { type: 'key-changes' }>,
+): KeyChangesAnswer {
   const { kv } = server.machine;
   const range = keyRange(question.key, question.rangeEnd);
   const limit = Math.max(0, question.limit);
   const found: StoredRevision[] = [];
-  const newest = question.before > 0 ? Math.min(question.before - 1, kv.currentRevision) : kv.currentRevision;
+  const newest =
+    question.before > 0 ? Math.min(question.before - 1, kv.currentRevision) : kv.currentRevision;
   if (range.end === undefined) {
     const [history] = kv.histories(question.key, undefined, 1);
-    found.push(...(history?.revisions ?? []).filter((change) => change.modRevision <= newest).reverse());
+    found.push(
+      ...(history?.revisions ?? []).filter((change) => change.modRevision <= newest).reverse(),
+    );
   } else {
     let scanned = 0;
     for (let to = newest; to > 0 && found.length <= limit && scanned < SCANNED_MAX; to -= WINDOW) {
@@ -45,7 +55,16 @@ export function keyChangesAnswer(server: ServerState, question: Extract<InspectQ
     more: found.length > limit,
     changes: found.slice(0, limit).map((change) => {
       const { key, value, createRevision, modRevision, version, lease, tombstone } = change;
-      return { key, value, createRevision, modRevision, version, lease, tombstone, before: valueBefore(server, change) };
+      return {
+        key,
+        value,
+        createRevision,
+        modRevision,
+        version,
+        lease,
+        tombstone,
+        before: valueBefore(server, change),
+      };
     }),
   };
 }
@@ -57,7 +76,11 @@ function valueBefore(server: ServerState, change: StoredRevision): Bytes | undef
   return before === undefined || before.tombstone ? undefined : before.value;
 }
 
-const KINDS = { [Permission_Type.READ]: 'read', [Permission_Type.WRITE]: 'write', [Permission_Type.READWRITE]: 'readwrite' } as const;
+const KINDS = {
+  [Permission_Type.READ]: 'read',
+  [Permission_Type.WRITE]: 'write',
+  [Permission_Type.READWRITE]: 'readwrite',
+} as const;
 
 export function authAnswer(server: ServerState): AuthAnswer {
   const { auth } = server.machine;
@@ -82,7 +105,14 @@ export function v2KeysAnswer(server: ServerState): V2KeysAnswer {
   const walk = (node: NodeView): void => {
     if (node.key !== KEYS && nodes.length <= V2_NODES_MAX) {
       const { dir, value = '', ttl, createdIndex, modifiedIndex } = node;
-      nodes.push({ key: node.key.slice(KEYS.length), dir, value, ttl, createdIndex, modifiedIndex });
+      nodes.push({
+        key: node.key.slice(KEYS.length),
+        dir,
+        value,
+        ttl,
+        createdIndex,
+        modifiedIndex,
+      });
     }
     for (const child of node.nodes ?? []) walk(child);
   };

@@ -20,7 +20,12 @@ import type {
   WatchersAnswer,
 } from '#etcd/server/contract/inspection.ts';
 import { metricsText } from '#etcd/server/http/metrics.ts';
-import { authAnswer, keyChangesAnswer, quotaShown, v2KeysAnswer } from '#etcd/server/member/inspect-data.ts';
+import {
+  authAnswer,
+  keyChangesAnswer,
+  quotaShown,
+  v2KeysAnswer,
+} from '#etcd/server/member/inspect-data.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { ALARM_NAMES, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { databaseFile } from '#etcd/server/snapshot/stream.ts';
@@ -113,7 +118,9 @@ function raftAnswer(server: ServerState): RaftAnswer {
     ),
     transferee: status.transferee,
     proposals: server.proposals.size,
-    reads: server.reads.next.length + (server.reads.phase.type === 'idle' ? 0 : server.reads.phase.batch.length),
+    reads:
+      server.reads.next.length +
+      (server.reads.phase.type === 'idle' ? 0 : server.reads.phase.batch.length),
     saves: server.loop.saves.map(({ op, entries }) => ({ op, entries: entries.length })),
     leaderChanges: server.loop.leaderChanges,
   };
@@ -122,13 +129,17 @@ function raftAnswer(server: ServerState): RaftAnswer {
 function logAnswer(server: ServerState, from: number, to: number): LogAnswer {
   const { log } = coreOf(server);
   const stable = server.log.lastIndex();
-  const nameOf = (id: bigint): string => server.machine.cluster.list().find((member) => member.id === id)?.name ?? '';
+  const nameOf = (id: bigint): string =>
+    server.machine.cluster.list().find((member) => member.id === id)?.name ?? '';
   return {
     firstIndex: log.firstIndex(),
     lastIndex: log.lastIndex(),
     bootstrapTo: bootstrapEnd(server),
     cells: entriesOf(server, from, to).map((entry) => {
-      const isStable = entry.index <= stable && server.log.term(entry.index).ok && termAt(server, entry.index) === entry.term;
+      const isStable =
+        entry.index <= stable &&
+        server.log.term(entry.index).ok &&
+        termAt(server, entry.index) === entry.term;
       const { kind, label } = describeEntry(entry, nameOf);
       return { index: entry.index, term: entry.term, kind, label, stable: isStable };
     }),
@@ -158,11 +169,15 @@ function bootstrapEnd(server: ServerState): number {
   return Math.min(2 * members + 2, coreOf(server).log.lastIndex());
 }
 
-function keysAnswer(server: ServerState, { key, rangeEnd, revision, limit }: Extract<InspectQuery, { type: 'keys' }>): KeysAnswer {
+function keysAnswer(
+  server: ServerState,
+  { key, rangeEnd, revision, limit }: Extract<InspectQuery, { type: 'keys' }>,
+): KeysAnswer {
   const { kv } = server.machine;
   const result = kv.range({ key, rangeEnd, revision, limit });
   const at = { revision: kv.currentRevision, compactRevision: kv.compactRevision };
-  if (result.type !== 'range') return { ...at, count: 0, more: false, error: result.message, keys: [] };
+  if (result.type !== 'range')
+    return { ...at, count: 0, more: false, error: result.message, keys: [] };
   const keys = result.kvs.map((found) => {
     const { createRevision, modRevision, version, lease, value } = found;
     return { key: found.key, value, createRevision, modRevision, version, lease };
@@ -173,16 +188,22 @@ function keysAnswer(server: ServerState, { key, rangeEnd, revision, limit }: Ext
 function changesAnswer(server: ServerState, from: number, to: number): ChangesAnswer {
   const changes = server.machine.kv.changesBetween(from, Math.min(to, from + CELLS_MAX - 1));
   return {
-    changes: changes.map(({ key, value, createRevision, modRevision, sub, version, lease, tombstone }) => {
-      return { key, value, createRevision, modRevision, sub, version, lease, tombstone };
-    }),
+    changes: changes.map(
+      ({ key, value, createRevision, modRevision, sub, version, lease, tombstone }) => {
+        return { key, value, createRevision, modRevision, sub, version, lease, tombstone };
+      },
+    ),
   };
 }
 
 function hashAnswer(server: ServerState, revision: number): HashAnswer {
   const { kv } = server.machine;
   const result = kv.hashKv(revision);
-  return { hash: result.type === 'hash' ? result.hash : -1, revision: kv.currentRevision, compactRevision: kv.compactRevision };
+  return {
+    hash: result.type === 'hash' ? result.hash : -1,
+    revision: kv.currentRevision,
+    compactRevision: kv.compactRevision,
+  };
 }
 
 function watchersAnswer(server: ServerState): WatchersAnswer {
@@ -211,17 +232,30 @@ function diskAnswer(server: ServerState): DiskAnswer {
   const files = server.disk.list().map((name) => ({ name, bytes: server.disk.size(name) ?? 0 }));
   const { backend, snapshotIndex } = server.loop;
   const defragmentedAt = backend.type === 'defragmenting' ? backend.doneAt : -1;
-  return { files, dbSize: total, dbSizeInUse: inUse, quota: quotaShown(server), defragmentedAt, snapshotIndex };
+  return {
+    files,
+    dbSize: total,
+    dbSizeInUse: inUse,
+    quota: quotaShown(server),
+    defragmentedAt,
+    snapshotIndex,
+  };
 }
 
 function leasesAnswer(server: ServerState): LeasesAnswer {
   const leases = server.machine.lessor.list();
-  return { isPrimary: server.machine.lessor.isPrimary, ids: leases.map(({ id }) => formatId(id)), leases };
+  return {
+    isPrimary: server.machine.lessor.isPrimary,
+    ids: leases.map(({ id }) => formatId(id)),
+    leases,
+  };
 }
 
 function membersAnswer(server: ServerState): MembersAnswer {
   const { cluster, alarms } = server.machine;
   const names = new Set(alarms.list().map(({ type }) => ALARM_NAMES.get(type) ?? 'NONE'));
-  const raised = alarms.list().map(({ memberId, type }) => ({ id: memberId, alarm: ALARM_NAMES.get(type) ?? 'NONE' }));
+  const raised = alarms
+    .list()
+    .map(({ memberId, type }) => ({ id: memberId, alarm: ALARM_NAMES.get(type) ?? 'NONE' }));
   return { version: cluster.version ?? '', alarms: [...names], raised, members: cluster.list() };
 }

@@ -4,22 +4,33 @@ import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { TestCluster } from '#etcd/server/testing/cluster.ts';
 
-const put = (c: TestCluster, i: number, key: string, value: string) => c.call(i, KVService.Put, { key: utf8(key), value: utf8(value) });
-const get = (c: TestCluster, i: number, key: string, serializable = false) => c.call(i, KVService.Range, { key: utf8(key), serializable });
+const put = (c: TestCluster, i: number, key: string, value: string) =>
+  c.call(i, KVService.Put, { key: utf8(key), value: utf8(value) });
+const get = (c: TestCluster, i: number, key: string, serializable = false) =>
+  c.call(i, KVService.Range, { key: utf8(key), serializable });
 
 describe('a fresh cluster', () => {
   it('of one member reaches Raft index 4 as etcd does', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
-    expect(c.status(0)).toMatchObject({ role: 'leader', term: 2, commit: 4, applied: 4, revision: 1 });
+    expect(c.status(0)).toMatchObject({
+      role: 'leader',
+      term: 2,
+      commit: 4,
+      applied: 4,
+      revision: 1,
+    });
     expect(formatId(c.status(0).id)).toBe('8e9e05c52164694d');
   });
 
   it('of three members elects a leader, publishes, and reaches Raft index 8', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     expect(c.leader).toBeGreaterThanOrEqual(0);
-    for (let i = 0; i < 3; i++) expect(c.status(i)).toMatchObject({ term: 2, commit: 8, applied: 8, lastIndex: 8 });
+    for (let i = 0; i < 3; i++)
+      expect(c.status(i)).toMatchObject({ term: 2, commit: 8, applied: 8, lastIndex: 8 });
     const { response } = c.call(0, ClusterService.MemberList, {});
-    expect(response?.members.map((server) => [formatId(server.ID), server.name, server.clientURLs])).toEqual([
+    expect(
+      response?.members.map((server) => [formatId(server.ID), server.name, server.clientURLs]),
+    ).toEqual([
       ['470f778210a711ed', 'etcd-3', ['http://127.0.0.1:2579']],
       ['47a42fb96a975854', 'etcd-1', ['http://127.0.0.1:2379']],
       ['72ab37cc61e2023b', 'etcd-2', ['http://127.0.0.1:2479']],
@@ -32,11 +43,19 @@ describe('keys', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     for (let i = 0; i < 3; i++) {
       const { response } = put(c, i, 'foo', `v${i}`);
-      expect(response?.header).toMatchObject({ revision: BigInt(2 + i), raftTerm: 2n, memberId: c.status(i).id });
+      expect(response?.header).toMatchObject({
+        revision: BigInt(2 + i),
+        raftTerm: 2n,
+        memberId: c.status(i).id,
+      });
       for (let k = 0; k < 3; k++) {
         const read = get(c, k, 'foo').response;
         expect(fromUtf8(read?.kvs[0]?.value ?? new Uint8Array())).toBe(`v${i}`);
-        expect(read?.kvs[0]).toMatchObject({ createRevision: 2n, modRevision: BigInt(2 + i), version: BigInt(1 + i) });
+        expect(read?.kvs[0]).toMatchObject({
+          createRevision: 2n,
+          modRevision: BigInt(2 + i),
+          version: BigInt(1 + i),
+        });
       }
     }
   });

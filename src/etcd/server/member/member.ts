@@ -27,7 +27,13 @@ import type {
   StepInput,
   StepOutput,
 } from '#etcd/server/contract/step.ts';
-import { beginInitialCheck, concludeCheck, isBeforeStart, onCheckMessage, onSilentPeer } from '#etcd/server/cluster/corruption-check.ts';
+import {
+  beginInitialCheck,
+  concludeCheck,
+  isBeforeStart,
+  onCheckMessage,
+  onSilentPeer,
+} from '#etcd/server/cluster/corruption-check.ts';
 import { CHECK_MESSAGE, decodeCheck } from '#etcd/server/cluster/corruption-message.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import { onTerminate } from '#etcd/server/cluster/leader-transfer.ts';
@@ -41,7 +47,12 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
-import { NOTICE_MESSAGE, onNotice, refuseRemoved, refuseOtherCluster } from '#etcd/server/cluster/peer-notice.ts';
+import {
+  NOTICE_MESSAGE,
+  onNotice,
+  refuseRemoved,
+  refuseOtherCluster,
+} from '#etcd/server/cluster/peer-notice.ts';
 import { onPromoteMessage, PROMOTE_MESSAGE } from '#etcd/server/cluster/promotion.ts';
 import { onVersionMessage, VERSION_MESSAGE } from '#etcd/server/cluster/version-monitor.ts';
 import { onHttp, releaseHeld } from '#etcd/server/http/routes.ts';
@@ -57,7 +68,9 @@ export class Member {
   /** The membership that the world was told last, and what had changed in it by then. */
   #told: { readonly cluster: Membership; readonly changes: number } | undefined;
   /** What the facts of the database rested on when the world was told them last. */
-  #toldOfDatabase: (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>) | undefined;
+  #toldOfDatabase:
+    | (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>)
+    | undefined;
 
   private constructor(parts: ServerState) {
     this.#parts = parts;
@@ -67,7 +80,11 @@ export class Member {
    * Starts a member on its disk: bootstraps on an empty one, recovers on another. The output is that of its first step;
    * with `halt` set it could not start, and there is no member.
    */
-  static start(config: MemberConfig, info: StartInfo, disk: Disk): { readonly member: Member | undefined; readonly output: StepOutput } {
+  static start(
+    config: MemberConfig,
+    info: StartInfo,
+    disk: Disk,
+  ): { readonly member: Member | undefined; readonly output: StepOutput } {
     const out = new Outbox(info.actor, info.nextEvent, info.now);
     out.cause = info.cause;
     out.wallOffset = info.wallOffset ?? 0;
@@ -76,13 +93,24 @@ export class Member {
       return { member, output: member.#run(undefined) };
     } catch (error) {
       const halt = haltOf(error, out);
-      return { member: undefined, output: { wakeAt: undefined, ...out.take(), status: NO_STATUS, halt } };
+      return {
+        member: undefined,
+        output: { wakeAt: undefined, ...out.take(), status: NO_STATUS, halt },
+      };
     }
   }
 
   /** Brings back a member from {@link save}'s bytes, on a disk as it was then. @throws DecodeError */
-  static restore(config: MemberConfig, info: StartInfo, disk: Disk, bytes: Bytes, blocks?: readonly Bytes[]): Member {
-    const member = new Member(restoreParts(config, info, folderDisk(disk, config.folder), bytes, blocks));
+  static restore(
+    config: MemberConfig,
+    info: StartInfo,
+    disk: Disk,
+    bytes: Bytes,
+    blocks?: readonly Bytes[],
+  ): Member {
+    const member = new Member(
+      restoreParts(config, info, folderDisk(disk, config.folder), bytes, blocks),
+    );
     // The world knows both already.
     member.#toldCluster();
     member.#toldDatabase();
@@ -119,7 +147,8 @@ export class Member {
   /** @param input undefined for the first step */
   #run(input: StepInput | undefined): StepOutput {
     const server = this.#parts;
-    if (this.#halted) throw new AssertionError(`member ${formatId(server.self)} was stepped after it stopped`);
+    if (this.#halted)
+      throw new AssertionError(`member ${formatId(server.self)} was stepped after it stopped`);
     try {
       if (input === undefined) begin(server);
       else takeInput(server, input);
@@ -133,7 +162,18 @@ export class Member {
     const cluster = this.#toldCluster();
     const database = this.#toldDatabase();
     const { messages, replies, saves, trace, nextEvent } = server.out.take();
-    return { wakeAt, messages, replies, saves, trace, nextEvent, status: statusOf(server), cluster, database, halt };
+    return {
+      wakeAt,
+      messages,
+      replies,
+      saves,
+      trace,
+      nextEvent,
+      status: statusOf(server),
+      cluster,
+      database,
+      halt,
+    };
   }
 
   /** What the world has to be told of the cluster; undefined if it knows. */
@@ -150,9 +190,20 @@ export class Member {
     const { snapshotIndex } = this.#parts.loop;
     const { version } = cluster;
     const told = this.#toldOfDatabase;
-    if (told?.confState === confState && told.version === version && told.snapshotIndex === snapshotIndex) return undefined;
+    if (
+      told?.confState === confState &&
+      told.version === version &&
+      told.snapshotIndex === snapshotIndex
+    )
+      return undefined;
     this.#toldOfDatabase = { confState, version, snapshotIndex };
-    return { applied, snapshotIndex, members: remoteView(this.#parts).members, removed: cluster.removed().map(formatId), version };
+    return {
+      applied,
+      snapshotIndex,
+      members: remoteView(this.#parts).members,
+      removed: cluster.removed().map(formatId),
+      version,
+    };
   }
 }
 
@@ -262,25 +313,34 @@ const brokenPeer = (peer: NodeId) => ({
 const isRaftMessage = (bytes: Bytes): boolean => (bytes[0] ?? 0) < LEASE_MESSAGE;
 
 /** A malformed message is dropped, as a broken stream would be. */
-function onPeerMessage(server: ServerState, bytes: Bytes, decision: ManualAction | undefined): void {
+function onPeerMessage(
+  server: ServerState,
+  bytes: Bytes,
+  decision: ManualAction | undefined,
+): void {
   try {
     const { clusterId, message: inner } = openEnvelope(bytes);
     if (inner[0] === NOTICE_MESSAGE) return onNotice(server, inner, clusterId, server.out.cause);
     if (clusterId !== server.clusterId) {
-      if (isRaftMessage(inner)) refuseOtherCluster(server, decodeMessage(inner), clusterId, server.out.cause);
+      if (isRaftMessage(inner))
+        refuseOtherCluster(server, decodeMessage(inner), clusterId, server.out.cause);
       return;
     }
-    if (inner[0] === CHECK_MESSAGE) return onCheckMessage(server, decodeCheck(inner), server.out.cause);
+    if (inner[0] === CHECK_MESSAGE)
+      return onCheckMessage(server, decodeCheck(inner), server.out.cause);
     if (isBeforeStart(server)) return; // its Raft does not run yet
     if (inner[0] === LEASE_MESSAGE) return onLeaseMessage(server, inner, server.out.cause);
     if (inner[0] === VERSION_MESSAGE) return onVersionMessage(server, inner, server.out.cause);
-    if (inner[0] === PROMOTE_MESSAGE) return onPromoteMessage(server, inner, server.out.cause, promoteFor);
+    if (inner[0] === PROMOTE_MESSAGE)
+      return onPromoteMessage(server, inner, server.out.cause, promoteFor);
     const message = decodeMessage(inner);
     server.metrics.received(message.from, bytes.length);
     if (message.to !== server.self) return; // for another that had this address
-    if (server.machine.cluster.isRemoved(message.from)) return refuseRemoved(server, message.from, server.out.cause);
+    if (server.machine.cluster.isRemoved(message.from))
+      return refuseRemoved(server, message.from, server.out.cause);
     const isExpected = isLeader(server) || coreOf(server).lead === message.from;
-    if (server.peers.heard(message.from, server.out.now, isExpected)) server.out.log('peer-active', { 'peer-id': formatId(message.from) });
+    if (server.peers.heard(message.from, server.out.now, isExpected))
+      server.out.log('peer-active', { 'peer-id': formatId(message.from) });
     if (message.type === 'MsgApp') server.v2Stats.onReceived(bytes.length, server.out.now);
     else if (message.type === 'MsgAppResp') server.v2Stats.onAnswered(message.from, server.out.now);
     server.raft.step(message, decision);

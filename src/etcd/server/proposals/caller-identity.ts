@@ -7,7 +7,9 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { type AuthInfo, NOBODY } from '#etcd/auth/auth-store.ts';
 import { type ApiError, ERRORS, unknownError } from '#etcd/api/errors.ts';
 
-type WhoAsks = { readonly ok: true; readonly info: AuthInfo } | { readonly ok: false; readonly error: ApiError };
+type WhoAsks =
+  | { readonly ok: true; readonly info: AuthInfo }
+  | { readonly ok: false; readonly error: ApiError };
 
 /** Who a call comes from. */
 export function whoAsks(server: ServerState, call: Pick<OpenCall, 'token'>): WhoAsks {
@@ -19,7 +21,9 @@ export function whoAsks(server: ServerState, call: Pick<OpenCall, 'token'>): Who
   }
   if (!auth.isEnabled) {
     // 3.4 looks at a token even then, and knows none.
-    return versionRules(server.config).looksAtTokensWhileOff ? { ok: false, error: ERRORS.InvalidAuthToken } : { ok: true, info: NOBODY };
+    return versionRules(server.config).looksAtTokensWhileOff
+      ? { ok: false, error: ERRORS.InvalidAuthToken }
+      : { ok: true, info: NOBODY };
   }
   const username = server.tokens.use(call.token, server.out.now);
   if (username === undefined) return { ok: false, error: ERRORS.InvalidAuthToken };

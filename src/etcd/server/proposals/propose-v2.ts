@@ -22,7 +22,19 @@ export function proposeV2(
   cause: EventId,
 ): void {
   const id = server.ids.next();
-  const bytes = { Path: bytesOfText(path), Val: bytesOfText(value), PrevValue: bytesOfText(prevValue) };
+  const bytes = {
+    Path: bytesOfText(path),
+    Val: bytesOfText(value),
+    PrevValue: bytesOfText(prevValue),
+  };
   const v2 = Request.create({ ...fields, ...bytes, ID: id });
-  register(server, { id, waiter, data: InternalRaftRequest.encode(InternalRaftRequest.create({ ID: id, v2 })).finish() }, cause);
+  register(
+    server,
+    {
+      id,
+      waiter,
+      data: InternalRaftRequest.encode(InternalRaftRequest.create({ ID: id, v2 })).finish(),
+    },
+    cause,
+  );
 }

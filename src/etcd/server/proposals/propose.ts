@@ -28,16 +28,33 @@ interface NewProposal {
 }
 
 /** Registers a proposal; {@link proposeQueued} hands it to the core. */
-export function register(server: ServerState, { id, waiter, data, entry = 'EntryNormal' }: NewProposal, cause: EventId): void {
+export function register(
+  server: ServerState,
+  { id, waiter, data, entry = 'EntryNormal' }: NewProposal,
+  cause: EventId,
+): void {
   const { now } = server.out;
-  server.proposals.add({ id, waiter, data, entry, startedAt: now, deadline: simTime(now + requestTimeoutMicros(server)), event: cause });
+  server.proposals.add({
+    id,
+    waiter,
+    data,
+    entry,
+    startedAt: now,
+    deadline: simTime(now + requestTimeoutMicros(server)),
+    event: cause,
+  });
 }
 
 /** The request of a call on its way to the log, without its header. */
 export type RequestBody = Partial<Omit<InternalRaftRequest, 'ID' | 'header'>>;
 
 /** Proposes what a call asks for, or refuses it as etcd does (processInternalRaftRequestOnce). */
-export function proposeCall(server: ServerState, call: CallId, body: RequestBody, cause: EventId): void {
+export function proposeCall(
+  server: ServerState,
+  call: CallId,
+  body: RequestBody,
+  cause: EventId,
+): void {
   proposeEncoded(server, call, (id, who) => encodeRequest(id, body, who), cause);
 }
 
@@ -51,27 +68,46 @@ const HEADER_TAG = 802;
 /**
  * The same for the frequent requests, without encoding again what was checked: it is half of a leader's work for a put.
  */
-export function proposeBody(server: ServerState, call: CallId, type: keyof typeof BODY_TAGS, body: Bytes, cause: EventId): void {
+export function proposeBody(
+  server: ServerState,
+  call: CallId,
+  type: keyof typeof BODY_TAGS,
+  body: Bytes,
+  cause: EventId,
+): void {
   const encode = (id: bigint, who: AuthInfo): Bytes => {
     const w = new BinaryWriter().uint32(BODY_TAGS[type]).bytes(body).uint32(HEADER_TAG).fork();
-    return RequestHeader.encode({ ID: id, username: who.username, authRevision: BigInt(who.revision) }, w)
+    return RequestHeader.encode(
+      { ID: id, username: who.username, authRevision: BigInt(who.revision) },
+      w,
+    )
       .join()
       .finish();
   };
   proposeEncoded(server, call, encode, cause);
 }
 
-function proposeEncoded(server: ServerState, call: CallId, encode: (id: bigint, who: AuthInfo) => Bytes, cause: EventId): void {
+function proposeEncoded(
+  server: ServerState,
+  call: CallId,
+  encode: (id: bigint, who: AuthInfo) => Bytes,
+  cause: EventId,
+): void {
   if (server.loop.knownCommit > server.machine.appliedIndex + APPLY_GAP_MAX) {
     fail(server, call, ERRORS.TooManyRequests, cause);
     return;
   }
   const open = server.calls.get(call);
-  const isLogin = open?.method === AuthService.Authenticate.path && !versionRules(server.config).checksTokenOfLogin;
-  const who = open === undefined || isLogin ? ({ ok: true, info: NOBODY } as const) : whoAsks(server, open);
+  const isLogin =
+    open?.method === AuthService.Authenticate.path &&
+    !versionRules(server.config).checksTokenOfLogin;
+  const who =
+    open === undefined || isLogin ? ({ ok: true, info: NOBODY } as const) : whoAsks(server, open);
   if (!who.ok) {
     // 3.4's alarm handler gives its errors as they are.
-    const isBare = open?.method === MaintenanceService.Alarm.path && !versionRules(server.config).alarmErrorsHaveCodes;
+    const isBare =
+      open?.method === MaintenanceService.Alarm.path &&
+      !versionRules(server.config).alarmErrorsHaveCodes;
     fail(server, call, isBare ? bareAuthError(who.error) : who.error, cause);
     return;
   }
@@ -85,15 +121,29 @@ function proposeEncoded(server: ServerState, call: CallId, encode: (id: bigint, 
 }
 
 /** Proposes something of the member's own. @param waiter who is to hear of its end */
-export function proposeOwn(server: ServerState, body: RequestBody, cause: EventId, waiter: Waiter = { type: 'nobody' }): void {
+export function proposeOwn(
+  server: ServerState,
+  body: RequestBody,
+  cause: EventId,
+  waiter: Waiter = { type: 'nobody' },
+): void {
   const id = server.ids.next();
-  const who = { username: ROOT, revision: server.machine.auth.isEnabled ? server.machine.auth.revision : 0 };
-  register(server, { id, waiter, data: encodeRequest(id, body, who.revision === 0 ? NOBODY : who) }, cause);
+  const who = {
+    username: ROOT,
+    revision: server.machine.auth.isEnabled ? server.machine.auth.revision : 0,
+  };
+  register(
+    server,
+    { id, waiter, data: encodeRequest(id, body, who.revision === 0 ? NOBODY : who) },
+    cause,
+  );
 }
 
 const encodeRequest = (id: bigint, body: RequestBody, { username, revision }: AuthInfo): Bytes =>
   InternalRaftRequest.encode(
-    InternalRaftRequest.create(extended(body, { header: { ID: id, username, authRevision: BigInt(revision) } })),
+    InternalRaftRequest.create(
+      extended(body, { header: { ID: id, username, authRevision: BigInt(revision) } }),
+    ),
   ).finish();
 
 /**

@@ -5,7 +5,14 @@
 
 import type { EventId } from '#base/brand.ts';
 import * as rpc from '#etcd/api/gen/rpc.ts';
-import { ClusterService, KVService, LeaseService, MaintenanceService, WatchService, methodByPath } from '#etcd/api/rpc.ts';
+import {
+  ClusterService,
+  KVService,
+  LeaseService,
+  MaintenanceService,
+  WatchService,
+  methodByPath,
+} from '#etcd/api/rpc.ts';
 import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -22,7 +29,12 @@ import type { InboxItem } from '#etcd/server/contract/step.ts';
 import { refuseCaller } from '#etcd/server/auth/access.ts';
 import { downgrade } from '#etcd/server/cluster/downgrade.ts';
 import { isWaiting } from '#etcd/server/lease/forwarding.ts';
-import { leaseKeepAlive, openLeaseKeepAlive, leaseList, leaseTimeToLive } from '#etcd/server/lease/requests.ts';
+import {
+  leaseKeepAlive,
+  openLeaseKeepAlive,
+  leaseList,
+  leaseTimeToLive,
+} from '#etcd/server/lease/requests.ts';
 import { answerMembers, serveRead } from '#etcd/server/kv/local-reads.ts';
 import { moveLeader } from '#etcd/server/cluster/leader-transfer.ts';
 import { hashBackend, hashKv, status } from '#etcd/server/backend/maintenance.ts';
@@ -32,13 +44,24 @@ import { proposeBody, proposeCall } from '#etcd/server/proposals/propose.ts';
 import { refuseOverQuota } from '#etcd/server/backend/quota.ts';
 import { abandonRecipe } from '#etcd/server/requests/lock-protocol.ts';
 import { requestRead } from '#etcd/server/kv/read-index.ts';
-import { checkDelete, checkPut, checkRange, checkTxn, type Refusal } from '#etcd/server/kv/request-checks.ts';
+import {
+  checkDelete,
+  checkPut,
+  checkRange,
+  checkTxn,
+  type Refusal,
+} from '#etcd/server/kv/request-checks.ts';
 import { refuseWithoutLeader } from '#etcd/server/requests/require-leader.ts';
 import { sendSnapshot } from '#etcd/server/snapshot/stream.ts';
 import { dropV2 } from '#etcd/server/responses/v2.ts';
 import { closeWatchStream, openWatchStream, watchMessage } from '#etcd/server/watch/streams.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { checkHealth, HEALTH_CHECK, HEALTH_WATCH, watchHealth } from '#etcd/server/responses/grpc-health.ts';
+import {
+  checkHealth,
+  HEALTH_CHECK,
+  HEALTH_WATCH,
+  watchHealth,
+} from '#etcd/server/responses/grpc-health.ts';
 
 type CallItem = Extract<InboxItem, { type: 'call' }>;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
@@ -46,7 +69,10 @@ type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 /** A client's item. Before this member serves, it waits. */
 export function onClientItem(
   server: ServerState,
-  item: Extract<InboxItem, { type: 'call' | 'call-message' | 'call-read' | 'call-half-close' | 'call-cancel' }>,
+  item: Extract<
+    InboxItem,
+    { type: 'call' | 'call-message' | 'call-read' | 'call-half-close' | 'call-cancel' }
+  >,
 ): void {
   if (!server.loop.isServing) {
     if (server.held.length < HELD_ITEMS_MAX) server.held.push(item);
@@ -78,7 +104,11 @@ export function onClientItem(
 }
 
 /** A call begins. @param http how it is answered, if it came over HTTP */
-export function openCall(server: ServerState, { id, method, body, token, cause, requireLeader = false }: CallItem, http?: HttpCall): void {
+export function openCall(
+  server: ServerState,
+  { id, method, body, token, cause, requireLeader = false }: CallItem,
+  http?: HttpCall,
+): void {
   const event = server.out.emit(
     'request-received',
     { client: id.client, call: id.call, method, key: keyOf(method, body), bytes: body.length },
@@ -87,20 +117,30 @@ export function openCall(server: ServerState, { id, method, body, token, cause, 
   const plain = { id, method, token, event, ...(requireLeader ? { requireLeader } : {}) };
   const call: OpenCall = http === undefined ? plain : extended(plain, { http });
   server.calls.open(call);
-  if (http === undefined && id.client !== INNER_CLIENT) server.metrics.add('clientReceivedBytes', body.length);
+  if (http === undefined && id.client !== INNER_CLIENT)
+    server.metrics.add('clientReceivedBytes', body.length);
   if (isCounted(call)) {
     const counts = server.metrics.callsOf(method);
     counts.started++;
     counts.received++;
   }
-  if (isRefused(server, call, refuseForLearner(server, call, body) ?? refuseWithoutLeader(server, call))) return;
+  if (
+    isRefused(
+      server,
+      call,
+      refuseForLearner(server, call, body) ?? refuseWithoutLeader(server, call),
+    )
+  )
+    return;
   const handler = HANDLERS.get(method);
   if (handler === undefined) {
     const known = methodByPath(method);
     fail(
       server,
       id,
-      known === undefined ? unimplemented(method) : { code: Code.Unimplemented, message: `${method} is not built yet` },
+      known === undefined
+        ? unimplemented(method)
+        : { code: Code.Unimplemented, message: `${method} is not built yet` },
       event,
     );
     return;
@@ -112,10 +152,18 @@ export function openCall(server: ServerState, { id, method, body, token, cause, 
 
 /** A learner serves nothing but its status and reads of its own (v3rpc's interceptor). */
 function refuseForLearner(server: ServerState, { method, http }: OpenCall, body: Bytes): Refusal {
-  if (server.machine.cluster.get(server.self)?.isLearner !== true || http?.kind === 'health' || method === MaintenanceService.Status.path)
+  if (
+    server.machine.cluster.get(server.self)?.isLearner !== true ||
+    http?.kind === 'health' ||
+    method === MaintenanceService.Status.path
+  )
     return undefined;
   if (method === KVService.Range.path && isSerializableRange(body)) return undefined;
-  if (method === MaintenanceService.Snapshot.path && versionRules(server.config).learnerGivesSnapshots) return undefined;
+  if (
+    method === MaintenanceService.Snapshot.path &&
+    versionRules(server.config).learnerGivesSnapshots
+  )
+    return undefined;
   return ERRORS.NotSupportedForLearner;
 }
 
@@ -135,7 +183,12 @@ function guarded(server: ServerState, call: OpenCall, run: () => void): void {
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
     // What is no message mostly ends too early, and Go says no more of it.
-    fail(server, call.id, { code: Code.Internal, message: 'grpc: error unmarshalling request: unexpected EOF' }, call.event);
+    fail(
+      server,
+      call.id,
+      { code: Code.Internal, message: 'grpc: error unmarshalling request: unexpected EOF' },
+      call.event,
+    );
     if (call.method === WatchService.Watch.path) closeWatchStream(server, call.id);
   }
 }
@@ -147,14 +200,21 @@ function keyOf(method: string, body: Bytes): Bytes {
   return length < 0x80 ? body.subarray(2, 2 + length) : NO_KEY;
 }
 const NO_KEY = new Uint8Array(0);
-const KEYED: ReadonlySet<string> = new Set([KVService.Range.path, KVService.Put.path, KVService.DeleteRange.path]);
+const KEYED: ReadonlySet<string> = new Set([
+  KVService.Range.path,
+  KVService.Put.path,
+  KVService.DeleteRange.path,
+]);
 
 function onStreamMessage(server: ServerState, call: OpenCall, body: Bytes): void {
   if (call.method === WatchService.Watch.path) watchMessage(server, call, body);
   else if (call.method === LeaseService.LeaseKeepAlive.path) leaseKeepAlive(server, call, body);
 }
 
-function cancelCall(server: ServerState, { id, cause }: Extract<InboxItem, { type: 'call-cancel' }>): void {
+function cancelCall(
+  server: ServerState,
+  { id, cause }: Extract<InboxItem, { type: 'call-cancel' }>,
+): void {
   const call = server.calls.get(id);
   if (call === undefined) return;
   if (isCounted(call)) server.metrics.handled(call.method, Code.Canceled);
@@ -162,7 +222,10 @@ function cancelCall(server: ServerState, { id, cause }: Extract<InboxItem, { typ
   dropWork(server, call, cause);
 }
 
-export const DEADLINE_EXCEEDED = { code: Code.DeadlineExceeded, message: 'context deadline exceeded' };
+export const DEADLINE_EXCEEDED = {
+  code: Code.DeadlineExceeded,
+  message: 'context deadline exceeded',
+};
 
 /** Ends the calls whose `Grpc-Timeout` is over. What they proposed may still be applied. */
 export function onCallDeadlines(server: ServerState): void {
@@ -176,7 +239,9 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
   const { id } = call;
   abandonRecipe(server, id, cause);
   server.reads.drop(id);
-  server.loop.blockedReads = server.loop.blockedReads.filter(({ call: read }) => callKey(read) !== callKey(id));
+  server.loop.blockedReads = server.loop.blockedReads.filter(
+    ({ call: read }) => callKey(read) !== callKey(id),
+  );
   const proposal = server.proposals.idOfCall(id);
   if (proposal !== undefined) server.proposals.take(proposal);
   if (call.method === WatchService.Watch.path) closeWatchStream(server, id);
@@ -192,30 +257,50 @@ function isRefused(server: ServerState, call: OpenCall, refusal: Refusal | ApiEr
 function range(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.RangeRequest.decode(body);
   if (isRefused(server, call, checkRange(request, versionRules(server.config)))) return;
-  if (request.serializable) serveRead(server, { type: 'call', call: call.id, body, event: call.event, since: server.out.now });
+  if (request.serializable)
+    serveRead(server, {
+      type: 'call',
+      call: call.id,
+      body,
+      event: call.event,
+      since: server.out.now,
+    });
   else requestRead(server, call.id, body, call.event);
 }
 
 function put(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.PutRequest.decode(body);
-  if (isRefused(server, call, checkPut(request)) || refuseOverQuota(server, call, { put: request })) return;
+  if (isRefused(server, call, checkPut(request)) || refuseOverQuota(server, call, { put: request }))
+    return;
   proposeBody(server, call.id, 'put', body, call.event);
 }
 
 function deleteRange(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.DeleteRangeRequest.decode(body);
-  if (!isRefused(server, call, checkDelete(request))) proposeBody(server, call.id, 'deleteRange', body, call.event);
+  if (!isRefused(server, call, checkDelete(request)))
+    proposeBody(server, call.id, 'deleteRange', body, call.event);
 }
 
 function txn(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.TxnRequest.decode(body);
-  if (isRefused(server, call, checkTxn(request, server.config.maxTxnOps, versionRules(server.config)))) return;
+  if (
+    isRefused(server, call, checkTxn(request, server.config.maxTxnOps, versionRules(server.config)))
+  )
+    return;
   if (isReadOnlyTxn(request)) {
-    if (isSerializableTxn(request)) serveRead(server, { type: 'call', call: call.id, body, event: call.event, since: server.out.now });
+    if (isSerializableTxn(request))
+      serveRead(server, {
+        type: 'call',
+        call: call.id,
+        body,
+        event: call.event,
+        since: server.out.now,
+      });
     else requestRead(server, call.id, body, call.event);
     return;
   }
-  if (!refuseOverQuota(server, call, { txn: request })) proposeBody(server, call.id, 'txn', body, call.event);
+  if (!refuseOverQuota(server, call, { txn: request }))
+    proposeBody(server, call.id, 'txn', body, call.event);
 }
 
 function leaseGrant(server: ServerState, call: OpenCall, body: Bytes): void {
@@ -226,7 +311,10 @@ function leaseGrant(server: ServerState, call: OpenCall, body: Bytes): void {
 }
 
 function memberList(server: ServerState, call: OpenCall, body: Bytes): void {
-  if (rpc.MemberListRequest.decode(body).linearizable && versionRules(server.config).listsMembersLinearizably)
+  if (
+    rpc.MemberListRequest.decode(body).linearizable &&
+    versionRules(server.config).listsMembersLinearizably
+  )
     requestRead(server, call.id, body, call.event);
   else answerMembers(server, call.id, call.event);
 }
@@ -248,13 +336,20 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   [KVService.Txn.path, txn],
   [
     KVService.Compact.path,
-    (server, call, body) => proposeCall(server, call.id, { compaction: rpc.CompactionRequest.decode(body) }, call.event),
+    (server, call, body) =>
+      proposeCall(server, call.id, { compaction: rpc.CompactionRequest.decode(body) }, call.event),
   ],
   [WatchService.Watch.path, (server, call, body) => openWatchStream(server, call, body)],
   [LeaseService.LeaseGrant.path, leaseGrant],
   [
     LeaseService.LeaseRevoke.path,
-    (server, call, body) => proposeCall(server, call.id, { leaseRevoke: rpc.LeaseRevokeRequest.decode(body) }, call.event),
+    (server, call, body) =>
+      proposeCall(
+        server,
+        call.id,
+        { leaseRevoke: rpc.LeaseRevokeRequest.decode(body) },
+        call.event,
+      ),
   ],
   [LeaseService.LeaseKeepAlive.path, openLeaseKeepAlive],
   [LeaseService.LeaseTimeToLive.path, leaseTimeToLive],
@@ -262,7 +357,8 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   [ClusterService.MemberList.path, memberList],
   [
     MaintenanceService.Alarm.path,
-    (server, call, body) => proposeCall(server, call.id, { alarm: rpc.AlarmRequest.decode(body) }, call.event),
+    (server, call, body) =>
+      proposeCall(server, call.id, { alarm: rpc.AlarmRequest.decode(body) }, call.event),
   ],
   [MaintenanceService.Status.path, status],
   [MaintenanceService.HashKV.path, guardedMaintenance(hashKv)],

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { ElectionService, KVService, LeaseService, LockService, type Method } from '#etcd/api/rpc.ts';
+import {
+  ElectionService,
+  KVService,
+  LeaseService,
+  LockService,
+  type Method,
+} from '#etcd/api/rpc.ts';
 import { concatBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { NO_EVENT } from '#base/brand.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -17,9 +23,16 @@ function boot(profile: '3.4.23' | '3.5' = '3.5', nodes = 1): TestCluster {
 
 const ask = (method: Method, fields: object) => boot().call(0, method, fields);
 const keys = (c: TestCluster): readonly string[] =>
-  (c.call(0, KVService.Range, { key: utf8('\0'), rangeEnd: utf8('\0') }).response?.kvs ?? []).map(({ key }) => fromUtf8(key));
+  (c.call(0, KVService.Range, { key: utf8('\0'), rangeEnd: utf8('\0') }).response?.kvs ?? []).map(
+    ({ key }) => fromUtf8(key),
+  );
 
-function opened<Request>(c: TestCluster, i: number, method: Method<Request>, fields: Partial<Request>): CallId {
+function opened<Request>(
+  c: TestCluster,
+  i: number,
+  method: Method<Request>,
+  fields: Partial<Request>,
+): CallId {
   const id = c.open(i, method, method.request.create(fields));
   c.run(200 * MS);
   return id;
@@ -35,7 +48,12 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
     const c = boot();
     const first = c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
     const again = c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
-    expect([first, again].map(({ response }) => [fromUtf8(response?.key ?? utf8('')), response?.header?.revision])).toEqual([
+    expect(
+      [first, again].map(({ response }) => [
+        fromUtf8(response?.key ?? utf8('')),
+        response?.header?.revision,
+      ]),
+    ).toEqual([
       ['lk/1234', 2n],
       ['lk/1234', 2n],
     ]);
@@ -71,18 +89,26 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
   it.each([
     ['3.4.23', 0, ''],
     ['3.5', UNKNOWN, 'mutex: session is expired'],
-  ] as const)('%s: a waiter whose own key went while it waited ends with %d %s', (profile, code, message) => {
-    const c = boot(profile);
-    c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
-    const waiting = opened(c, 0, LockService.Lock, { name: utf8('lk'), lease: B });
-    c.call(0, LeaseService.LeaseRevoke, { ID: B });
-    c.call(0, LockService.Unlock, { key: utf8('lk/1234') });
-    c.run(200 * MS);
-    expect(c.record(waiting).end).toEqual({ code, message });
-  });
+  ] as const)(
+    '%s: a waiter whose own key went while it waited ends with %d %s',
+    (profile, code, message) => {
+      const c = boot(profile);
+      c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
+      const waiting = opened(c, 0, LockService.Lock, { name: utf8('lk'), lease: B });
+      c.call(0, LeaseService.LeaseRevoke, { ID: B });
+      c.call(0, LockService.Unlock, { key: utf8('lk/1234') });
+      c.run(200 * MS);
+      expect(c.record(waiting).end).toEqual({ code, message });
+    },
+  );
 
   it.each([
-    ['an unknown lease', LockService.Lock, { name: utf8('lk'), lease: 77n }, 'etcdserver: requested lease not found'],
+    [
+      'an unknown lease',
+      LockService.Lock,
+      { name: utf8('lk'), lease: 77n },
+      'etcdserver: requested lease not found',
+    ],
     ['no key to unlock', LockService.Unlock, {}, 'etcdserver: key is not provided'],
   ] as const)('%s: the inner error comes as Unknown', (_, method, fields, message) => {
     const { code, message: text } = ask(method, fields);
@@ -112,24 +138,46 @@ describe('the Election service', () => {
     const c = boot();
     const first = campaign(c, A, 'v1').response;
     const second = campaign(c, A, 'v2').response;
-    expect([first?.header?.revision, second?.header?.revision, second?.leader?.rev]).toEqual([2n, 2n, 2n]);
+    expect([first?.header?.revision, second?.header?.revision, second?.leader?.rev]).toEqual([
+      2n,
+      2n,
+      2n,
+    ]);
     const leader = c.call(0, ElectionService.Leader, { name: utf8('el') }).response;
-    expect([fromUtf8(leader?.kv?.value ?? utf8('')), leader?.kv?.version, leader?.header?.revision]).toEqual(['v2', 2n, 3n]);
+    expect([
+      fromUtf8(leader?.kv?.value ?? utf8('')),
+      leader?.kv?.version,
+      leader?.header?.revision,
+    ]).toEqual(['v2', 2n, 3n]);
   });
 
   it('observes the leader, his words, and the next one with the revision of that moment', () => {
     const c = boot();
     const observer = opened(c, 0, ElectionService.Observe, { name: utf8('el') });
     const { leader } = campaign(c, A, 'v1').response ?? {};
-    const waiting = opened(c, 0, ElectionService.Campaign, { name: utf8('el'), lease: B, value: utf8('w1') });
+    const waiting = opened(c, 0, ElectionService.Campaign, {
+      name: utf8('el'),
+      lease: B,
+      value: utf8('w1'),
+    });
     c.call(0, ElectionService.Proclaim, { leader, value: utf8('v9') });
-    expect(c.call(0, ElectionService.Resign, { leader: leader && { ...leader, rev: 1n } }).code).toBe(0);
+    expect(
+      c.call(0, ElectionService.Resign, { leader: leader && { ...leader, rev: 1n } }).code,
+    ).toBe(0);
     expect(isOpen(c, waiting)).toBe(true);
     c.call(0, ElectionService.Resign, { leader });
     c.run(200 * MS);
     expect(c.record(waiting).end?.code).toBe(0);
-    const told = c.record(observer).messages.map((body) => ElectionService.Observe.response.decode(body));
-    expect(told.map(({ header, kv }) => [header?.revision, fromUtf8(kv?.value ?? utf8('')), kv?.modRevision])).toEqual([
+    const told = c
+      .record(observer)
+      .messages.map((body) => ElectionService.Observe.response.decode(body));
+    expect(
+      told.map(({ header, kv }) => [
+        header?.revision,
+        fromUtf8(kv?.value ?? utf8('')),
+        kv?.modRevision,
+      ]),
+    ).toEqual([
       [2n, 'v1', 2n],
       [4n, 'v9', 4n],
       [5n, 'w1', 3n],
@@ -140,7 +188,11 @@ describe('the Election service', () => {
   it('a candidate that stops waiting withdraws', () => {
     const c = boot();
     campaign(c, A, 'v1');
-    const waiting = opened(c, 0, ElectionService.Campaign, { name: utf8('el'), lease: B, value: utf8('w1') });
+    const waiting = opened(c, 0, ElectionService.Campaign, {
+      name: utf8('el'),
+      lease: B,
+      value: utf8('w1'),
+    });
     cancel(c, waiting);
     expect(keys(c)).toEqual(['el/1234']);
   });
@@ -149,7 +201,11 @@ describe('the Election service', () => {
     ['Leader', { name: utf8('none') }, 'election: no leader'],
     ['Proclaim', {}, '"leader" field must be provided'],
     ['Resign', {}, '"leader" field must be provided'],
-    ['Proclaim', { leader: { name: utf8('el'), key: utf8('el/1234'), rev: 1n, lease: A }, value: utf8('x') }, 'election: not leader'],
+    [
+      'Proclaim',
+      { leader: { name: utf8('el'), key: utf8('el/1234'), rev: 1n, lease: A }, value: utf8('x') },
+      'election: not leader',
+    ],
     ['Campaign', { name: utf8('el'), lease: 99n }, 'etcdserver: requested lease not found'],
   ] as const)('%s %o: %s', (name, fields, message) => {
     const answer = ask(ElectionService[name], fields);
@@ -167,6 +223,8 @@ describe('the Election service', () => {
       500,
       '{"error":"election: no leader","message":"election: no leader","code":2}',
     ]);
-    expect(ask('/v3/lock/lock', '{"name":"bGs=","lease":"4660"}')[1]).toMatch(/"revision":"2",.*\},"key":"bGsvMTIzNA=="\}$/);
+    expect(ask('/v3/lock/lock', '{"name":"bGs=","lease":"4660"}')[1]).toMatch(
+      /"revision":"2",.*\},"key":"bGsvMTIzNA=="\}$/,
+    );
   });
 });

@@ -19,9 +19,27 @@ const inSession = (server: ServerState, call: OpenCall, fields: Partial<Recipe>)
   openSession(server, newRecipe(call, 'session', fields), call.event);
 
 /** What the client was told of its leadership. */
-function ofLeader(server: ServerState, call: OpenCall, leader: election.LeaderKey | undefined, fields: Partial<Recipe> = {}): void {
-  if (leader === undefined) fail(server, call.id, { code: Code.Unknown, message: '"leader" field must be provided' }, call.event);
-  else inSession(server, call, { name: leader.name, key: leader.key, revision: leader.rev, lease: leader.lease, ...fields });
+function ofLeader(
+  server: ServerState,
+  call: OpenCall,
+  leader: election.LeaderKey | undefined,
+  fields: Partial<Recipe> = {},
+): void {
+  if (leader === undefined)
+    fail(
+      server,
+      call.id,
+      { code: Code.Unknown, message: '"leader" field must be provided' },
+      call.event,
+    );
+  else
+    inSession(server, call, {
+      name: leader.name,
+      key: leader.key,
+      revision: leader.rev,
+      lease: leader.lease,
+      ...fields,
+    });
 }
 
 /** Handlers by path. */
@@ -37,7 +55,12 @@ export const CONCURRENCY_HANDLERS: readonly (readonly [string, Handler])[] = [
     LockService.Unlock.path,
     (server, call, body) => {
       const { key } = lock.UnlockRequest.decode(body);
-      server.inner.ask(newRecipe(call, 'question', {}), KVService.DeleteRange, DeleteRangeRequest.create({ key }), call.event);
+      server.inner.ask(
+        newRecipe(call, 'question', {}),
+        KVService.DeleteRange,
+        DeleteRangeRequest.create({ key }),
+        call.event,
+      );
     },
   ],
   [
@@ -54,17 +77,29 @@ export const CONCURRENCY_HANDLERS: readonly (readonly [string, Handler])[] = [
       ofLeader(server, call, leader, { value: value.slice() });
     },
   ],
-  [ElectionService.Resign.path, (server, call, body) => ofLeader(server, call, election.ResignRequest.decode(body).leader)],
+  [
+    ElectionService.Resign.path,
+    (server, call, body) => ofLeader(server, call, election.ResignRequest.decode(body).leader),
+  ],
   [
     ElectionService.Leader.path,
     (server, call, body) => {
       const { name } = election.LeaderRequest.decode(body);
-      server.inner.ask(newRecipe(call, 'question', {}), KVService.Range, ownerRange(name), call.event);
+      server.inner.ask(
+        newRecipe(call, 'question', {}),
+        KVService.Range,
+        ownerRange(name),
+        call.event,
+      );
     },
   ],
   [
     ElectionService.Observe.path,
     (server, call, body) =>
-      observe(server, newRecipe(call, 'observe-find', { name: election.LeaderRequest.decode(body).name.slice() }), call.event),
+      observe(
+        server,
+        newRecipe(call, 'observe-find', { name: election.LeaderRequest.decode(body).name.slice() }),
+        call.event,
+      ),
   ],
 ];

@@ -6,7 +6,13 @@
 
 import type { LeaderResponse } from '#etcd/api/gen/election.ts';
 import * as rpc from '#etcd/api/gen/rpc.ts';
-import { ElectionService, KVService, LeaseService, LockService, WatchService } from '#etcd/api/rpc.ts';
+import {
+  ElectionService,
+  KVService,
+  LeaseService,
+  LockService,
+  WatchService,
+} from '#etcd/api/rpc.ts';
 import { Code, ERRORS } from '#etcd/api/errors.ts';
 import { assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
@@ -50,13 +56,41 @@ export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cau
   const key = placeKey(recipe.name, recipe.lease);
   switch (recipe.method) {
     case LockService.Lock.path:
-      return next(server, { ...recipe, key }, 'acquire', KVService.Txn, takePlace(key, EMPTY_BYTES, recipe.lease, recipe.name), cause);
+      return next(
+        server,
+        { ...recipe, key },
+        'acquire',
+        KVService.Txn,
+        takePlace(key, EMPTY_BYTES, recipe.lease, recipe.name),
+        cause,
+      );
     case ElectionService.Campaign.path:
-      return next(server, { ...recipe, key }, 'acquire', KVService.Txn, takePlace(key, recipe.value, recipe.lease), cause);
+      return next(
+        server,
+        { ...recipe, key },
+        'acquire',
+        KVService.Txn,
+        takePlace(key, recipe.value, recipe.lease),
+        cause,
+      );
     case ElectionService.Proclaim.path:
-      return next(server, recipe, 'proclaim', KVService.Txn, proclaimTxn(recipe.key, recipe.revision, recipe.value, recipe.lease), cause);
+      return next(
+        server,
+        recipe,
+        'proclaim',
+        KVService.Txn,
+        proclaimTxn(recipe.key, recipe.revision, recipe.value, recipe.lease),
+        cause,
+      );
     case ElectionService.Resign.path:
-      return next(server, recipe, 'question', KVService.Txn, resignTxn(recipe.key, recipe.revision), cause);
+      return next(
+        server,
+        recipe,
+        'question',
+        KVService.Txn,
+        resignTxn(recipe.key, recipe.revision),
+        cause,
+      );
     default:
   }
 }
@@ -70,7 +104,10 @@ export function advance(server: ServerState, recipe: Recipe, reply: InnerReply):
     return;
   }
   const { body, event } = reply;
-  const isWatch = recipe.step === 'wait-deleted' || recipe.step === 'observe-first' || recipe.step === 'observe-leader';
+  const isWatch =
+    recipe.step === 'wait-deleted' ||
+    recipe.step === 'observe-first' ||
+    recipe.step === 'observe-leader';
   if (isWatch) {
     onWatch(server, recipe, rpc.WatchResponse.decode(body), event);
     return;
@@ -91,7 +128,9 @@ function onAnswer(server: ServerState, recipe: Recipe, body: Bytes, event: Event
       return onPlaceBefore(server, recipe, rpc.RangeResponse.decode(body), event);
     case 'verify': {
       const { kvs, header } = rpc.RangeResponse.decode(body);
-      return kvs.length === 0 ? failRecipe(server, recipe, 'mutex: session is expired', event) : win(server, { ...recipe, header }, event);
+      return kvs.length === 0
+        ? failRecipe(server, recipe, 'mutex: session is expired', event)
+        : win(server, { ...recipe, header }, event);
     }
     case 'question':
       return onQuestion(server, recipe, body, event);
@@ -119,13 +158,26 @@ function onPlace(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, even
     return;
   }
   if (old !== undefined && !sameBytes(old.value, recipe.value))
-    next(server, placed, 'proclaim', KVService.Txn, proclaimTxn(recipe.key, revision, recipe.value, recipe.lease), event);
+    next(
+      server,
+      placed,
+      'proclaim',
+      KVService.Txn,
+      proclaimTxn(recipe.key, revision, recipe.value, recipe.lease),
+      event,
+    );
   else findBefore(server, placed, event);
 }
 
-const sameBytes = (a: Bytes, b: Bytes): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
+const sameBytes = (a: Bytes, b: Bytes): boolean =>
+  a.length === b.length && a.every((byte, i) => byte === b[i]);
 
-function onProclaimed(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, event: EventId): void {
+function onProclaimed(
+  server: ServerState,
+  recipe: Recipe,
+  txn: rpc.TxnResponse,
+  event: EventId,
+): void {
   if (!txn.succeeded) {
     if (recipe.method === ElectionService.Campaign.path) withdraw(server, recipe, event);
     failRecipe(server, recipe, 'election: not leader', event);
@@ -134,32 +186,88 @@ function onProclaimed(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse,
 }
 
 const findBefore = (server: ServerState, recipe: Recipe, event: EventId): void =>
-  next(server, recipe, 'find-before', KVService.Range, placeBefore(recipe.name, recipe.revision), event);
+  next(
+    server,
+    recipe,
+    'find-before',
+    KVService.Range,
+    placeBefore(recipe.name, recipe.revision),
+    event,
+  );
 
-function onPlaceBefore(server: ServerState, recipe: Recipe, { kvs, header }: rpc.RangeResponse, event: EventId): void {
+function onPlaceBefore(
+  server: ServerState,
+  recipe: Recipe,
+  { kvs, header }: rpc.RangeResponse,
+  event: EventId,
+): void {
   const [before] = kvs;
   if (before !== undefined) {
-    next(server, recipe, 'wait-deleted', WatchService.Watch, watchFrom(header?.revision ?? 0n, before.key), event);
+    next(
+      server,
+      recipe,
+      'wait-deleted',
+      WatchService.Watch,
+      watchFrom(header?.revision ?? 0n, before.key),
+      event,
+    );
     return;
   }
   // A campaign answers with the header of its transaction. 3.5 looks whether a lock's own key outlived the wait; 3.4
   // does not.
   if (!isLock(recipe)) win(server, recipe, event);
   else if (!versionRules(server.config).verifiesLocks) win(server, { ...recipe, header }, event);
-  else next(server, recipe, 'verify', KVService.Range, rpc.RangeRequest.create({ key: recipe.key }), event);
+  else
+    next(
+      server,
+      recipe,
+      'verify',
+      KVService.Range,
+      rpc.RangeRequest.create({ key: recipe.key }),
+      event,
+    );
 }
 
-function win(server: ServerState, { call, method, header, key, name, revision, lease }: Recipe, event: EventId): void {
-  if (method === LockService.Lock.path) answer(server, call, LockService.Lock, { header, key }, event);
-  else answer(server, call, ElectionService.Campaign, { header, leader: { name, key, rev: revision, lease } }, event);
+function win(
+  server: ServerState,
+  { call, method, header, key, name, revision, lease }: Recipe,
+  event: EventId,
+): void {
+  if (method === LockService.Lock.path)
+    answer(server, call, LockService.Lock, { header, key }, event);
+  else
+    answer(
+      server,
+      call,
+      ElectionService.Campaign,
+      { header, leader: { name, key, rev: revision, lease } },
+      event,
+    );
 }
 
-function onQuestion(server: ServerState, { call, method }: Recipe, body: Bytes, event: EventId): void {
+function onQuestion(
+  server: ServerState,
+  { call, method }: Recipe,
+  body: Bytes,
+  event: EventId,
+): void {
   switch (method) {
     case LockService.Unlock.path:
-      return answer(server, call, LockService.Unlock, { header: headerIn(rpc.DeleteRangeResponse.decode(body)) }, event);
+      return answer(
+        server,
+        call,
+        LockService.Unlock,
+        { header: headerIn(rpc.DeleteRangeResponse.decode(body)) },
+        event,
+      );
     case ElectionService.Resign.path:
-      return answer(server, call, ElectionService.Resign, { header: headerIn(rpc.TxnResponse.decode(body)) }, event);
+      return answer(
+        server,
+        call,
+        ElectionService.Resign,
+        { header: headerIn(rpc.TxnResponse.decode(body)) },
+        event,
+      );
     case ElectionService.Leader.path: {
       const { header, kvs } = rpc.RangeResponse.decode(body);
       const [kv] = kvs;
@@ -171,7 +279,12 @@ function onQuestion(server: ServerState, { call, method }: Recipe, body: Bytes, 
   }
 }
 
-function onWatch(server: ServerState, recipe: Recipe, response: rpc.WatchResponse, event: EventId): void {
+function onWatch(
+  server: ServerState,
+  recipe: Recipe,
+  response: rpc.WatchResponse,
+  event: EventId,
+): void {
   if (response.canceled) {
     server.inner.end(recipe, true, event);
     const reason = response.compactRevision > 0n ? ERRORS.Compacted.message : response.cancelReason;
@@ -190,30 +303,74 @@ function onWatch(server: ServerState, recipe: Recipe, response: rpc.WatchRespons
  * Observe: the present leader, or the first that comes, then every word of his until his key is deleted; then the next
  * one.
  */
-export const observe = (server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, event: EventId): void =>
-  next(server, recipe, 'observe-find', KVService.Range, ownerRange(recipe.name), event);
+export const observe = (
+  server: ServerState,
+  recipe: Omit<Recipe, 'waitsFor'>,
+  event: EventId,
+): void => next(server, recipe, 'observe-find', KVService.Range, ownerRange(recipe.name), event);
 
-function onLeaderFound(server: ServerState, recipe: Recipe, { kvs, header }: rpc.RangeResponse, event: EventId): void {
+function onLeaderFound(
+  server: ServerState,
+  recipe: Recipe,
+  { kvs, header }: rpc.RangeResponse,
+  event: EventId,
+): void {
   const [kv] = kvs;
   const revision = header?.revision ?? 0n;
   if (kv !== undefined) {
     tell(server, recipe.call, { header, kv }, event);
-    next(server, recipe, 'observe-leader', WatchService.Watch, watchFrom(revision + 1n, kv.key), event);
+    next(
+      server,
+      recipe,
+      'observe-leader',
+      WatchService.Watch,
+      watchFrom(revision + 1n, kv.key),
+      event,
+    );
     return;
   }
   const { key, rangeEnd } = placesOf(recipe.name);
-  next(server, recipe, 'observe-first', WatchService.Watch, watchFrom(revision, key, rangeEnd), event);
+  next(
+    server,
+    recipe,
+    'observe-first',
+    WatchService.Watch,
+    watchFrom(revision, key, rangeEnd),
+    event,
+  );
 }
 
-function onFirstPut(server: ServerState, recipe: Recipe, response: rpc.WatchResponse, event: EventId): void {
+function onFirstPut(
+  server: ServerState,
+  recipe: Recipe,
+  response: rpc.WatchResponse,
+  event: EventId,
+): void {
   const kv = response.events.find(({ type }) => type === 0)?.kv;
   if (kv === undefined) return;
   server.inner.end(recipe, true, event);
-  tell(server, recipe.call, { header: { ...headerIn(response), revision: kv.modRevision }, kv }, event);
-  next(server, recipe, 'observe-leader', WatchService.Watch, watchFrom(kv.modRevision + 1n, kv.key), event);
+  tell(
+    server,
+    recipe.call,
+    { header: { ...headerIn(response), revision: kv.modRevision }, kv },
+    event,
+  );
+  next(
+    server,
+    recipe,
+    'observe-leader',
+    WatchService.Watch,
+    watchFrom(kv.modRevision + 1n, kv.key),
+    event,
+  );
 }
 
-function onLeaderEvents(server: ServerState, recipe: Recipe, response: rpc.WatchResponse, event: EventId): void {
+function onLeaderEvents(
+  server: ServerState,
+  recipe: Recipe,
+  response: rpc.WatchResponse,
+  event: EventId,
+): void {
   for (const { type, kv } of response.events) {
     if (type === 1) {
       server.inner.end(recipe, true, event);
@@ -221,7 +378,12 @@ function onLeaderEvents(server: ServerState, recipe: Recipe, response: rpc.Watch
       return;
     }
     const { modRevision } = assertDefined(kv, 'the key of an event');
-    tell(server, recipe.call, { header: { ...headerIn(response), revision: modRevision }, kv }, event);
+    tell(
+      server,
+      recipe.call,
+      { header: { ...headerIn(response), revision: modRevision }, kv },
+      event,
+    );
   }
 }
 
@@ -232,14 +394,27 @@ function tell(server: ServerState, id: CallId, response: LeaderResponse, event: 
 
 function failRecipe(server: ServerState, recipe: Recipe, message: string, event: EventId): void {
   // A lock whose wait has failed gives its place up.
-  if (isLock(recipe) && (recipe.step === 'wait-deleted' || recipe.step === 'find-before')) release(server, recipe, event);
+  if (isLock(recipe) && (recipe.step === 'wait-deleted' || recipe.step === 'find-before'))
+    release(server, recipe, event);
   // An observer's stream just ends (seen on 3.4.23 without permission).
   const isObserver = recipe.method === ElectionService.Observe.path;
-  fail(server, recipe.call, isObserver ? { code: Code.OK, message: '' } : { code: Code.Unknown, message }, event);
+  fail(
+    server,
+    recipe.call,
+    isObserver ? { code: Code.OK, message: '' } : { code: Code.Unknown, message },
+    event,
+  );
 }
 
 const release = (server: ServerState, recipe: Recipe, event: EventId): void =>
-  next(server, recipe, 'release', KVService.DeleteRange, rpc.DeleteRangeRequest.create({ key: recipe.key }), event);
+  next(
+    server,
+    recipe,
+    'release',
+    KVService.DeleteRange,
+    rpc.DeleteRangeRequest.create({ key: recipe.key }),
+    event,
+  );
 const withdraw = (server: ServerState, recipe: Recipe, event: EventId): void =>
   next(server, recipe, 'withdraw', KVService.Txn, resignTxn(recipe.key, recipe.revision), event);
 
@@ -250,11 +425,24 @@ export function abandonRecipe(server: ServerState, call: CallId, event: EventId)
   server.inner.end(recipe, true, event);
   const waits = recipe.step === 'find-before' || recipe.step === 'wait-deleted';
   if (isLock(recipe) && (waits || recipe.step === 'verify')) release(server, recipe, event);
-  else if (recipe.method === ElectionService.Campaign.path && (waits || recipe.step === 'proclaim')) withdraw(server, recipe, event);
+  else if (recipe.method === ElectionService.Campaign.path && (waits || recipe.step === 'proclaim'))
+    withdraw(server, recipe, event);
 }
 
 /** What a session of the caller's lease begins with: nothing, or a lease of its own. */
-export function openSession(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, event: EventId): void {
+export function openSession(
+  server: ServerState,
+  recipe: Omit<Recipe, 'waitsFor'>,
+  event: EventId,
+): void {
   if (recipe.lease !== 0n) enter(server, recipe, event);
-  else next(server, recipe, 'session', LeaseService.LeaseGrant, rpc.LeaseGrantRequest.create({ TTL: SESSION_TTL_SECONDS }), event);
+  else
+    next(
+      server,
+      recipe,
+      'session',
+      LeaseService.LeaseGrant,
+      rpc.LeaseGrantRequest.create({ TTL: SESSION_TTL_SECONDS }),
+      event,
+    );
 }

@@ -52,7 +52,14 @@ export const placeBefore = (name: Bytes, revision: bigint): RangeRequest =>
 
 const rangeOp = (value: RangeRequest): RequestOp => ({ request: { type: 'requestRange', value } });
 const putOp = (key: Bytes, value: Bytes, lease: bigint): RequestOp => {
-  const put: PutRequest = { key, value, lease, prevKv: false, ignoreValue: false, ignoreLease: false };
+  const put: PutRequest = {
+    key,
+    value,
+    lease,
+    prevKv: false,
+    ignoreValue: false,
+    ignoreLease: false,
+  };
   return { request: { type: 'requestPut', value: put } };
 };
 
@@ -75,18 +82,37 @@ const createdAt = (key: Bytes, revision: bigint): TxnRequest['compare'][number] 
 });
 
 /** A new value for the place, if it still is the one made at `revision`. */
-export const proclaimTxn = (key: Bytes, revision: bigint, value: Bytes, lease: bigint): TxnRequest =>
+export const proclaimTxn = (
+  key: Bytes,
+  revision: bigint,
+  value: Bytes,
+  lease: bigint,
+): TxnRequest =>
   TxnRequest.create({ compare: [createdAt(key, revision)], success: [putOp(key, value, lease)] });
 
 /** Gives the place up, if it still is the one made at `revision`. */
 export const resignTxn = (key: Bytes, revision: bigint): TxnRequest =>
   TxnRequest.create({
     compare: [createdAt(key, revision)],
-    success: [{ request: { type: 'requestDeleteRange', value: { key, rangeEnd: EMPTY_BYTES, prevKv: false } } }],
+    success: [
+      {
+        request: {
+          type: 'requestDeleteRange',
+          value: { key, rangeEnd: EMPTY_BYTES, prevKv: false },
+        },
+      },
+    ],
   });
 
 /** One watcher on a stream of its own. */
-export const watchFrom = (startRevision: bigint, key: Bytes, rangeEnd: Bytes = EMPTY_BYTES): WatchRequest =>
+export const watchFrom = (
+  startRevision: bigint,
+  key: Bytes,
+  rangeEnd: Bytes = EMPTY_BYTES,
+): WatchRequest =>
   WatchRequest.create({
-    requestUnion: { type: 'createRequest', value: WatchCreateRequest.create({ key, rangeEnd, startRevision }) },
+    requestUnion: {
+      type: 'createRequest',
+      value: WatchCreateRequest.create({ key, rangeEnd, startRevision }),
+    },
   });

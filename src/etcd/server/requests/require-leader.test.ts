@@ -9,11 +9,21 @@ const NO_LEADER = { code: 14, message: 'etcdserver: no leader' };
 
 function watch(c: TestCluster, i: number, requireLeader: boolean): CallId {
   const value = WatchCreateRequest.create({ key: utf8('foo') });
-  return c.open(i, WatchService.Watch, { requestUnion: { type: 'createRequest', value } }, { requireLeader });
+  return c.open(
+    i,
+    WatchService.Watch,
+    { requestUnion: { type: 'createRequest', value } },
+    { requireLeader },
+  );
 }
 
 /** Three members of which only one is left; it is never the leader. */
-function lonely(): { readonly c: TestCluster; readonly left: number; readonly watches: readonly [CallId, CallId]; readonly since: number } {
+function lonely(): {
+  readonly c: TestCluster;
+  readonly left: number;
+  readonly watches: readonly [CallId, CallId];
+  readonly since: number;
+} {
   const c = new TestCluster({ nodes: 3 }).boot();
   const left = (c.leader + 1) % 3;
   const watches = [watch(c, left, true), watch(c, left, false)] as const;
@@ -41,7 +51,12 @@ describe('a member without a leader', () => {
     const { c, left } = lonely();
     const calls = [
       watch(c, left, true),
-      c.open(left, KVService.Range, KVService.Range.request.create({ key: utf8('a'), serializable: true }), { requireLeader: true }),
+      c.open(
+        left,
+        KVService.Range,
+        KVService.Range.request.create({ key: utf8('a'), serializable: true }),
+        { requireLeader: true },
+      ),
     ];
     c.run(10 * MS);
     expect(calls.map((id) => c.record(id).end)).toEqual([NO_LEADER, NO_LEADER]);

@@ -16,7 +16,10 @@ import { closeWatchStream } from '#etcd/server/watch/streams.ts';
 const LOOKS = 3;
 
 /** Why a call may not begin. */
-export const refuseWithoutLeader = (server: ServerState, call: Pick<OpenCall, 'requireLeader'>): ApiError | undefined =>
+export const refuseWithoutLeader = (
+  server: ServerState,
+  call: Pick<OpenCall, 'requireLeader'>,
+): ApiError | undefined =>
   call.requireLeader === true && coreOf(server).lead === NO_NODE ? ERRORS.NoLeader : undefined;
 
 /** When the streams that need a leader end, if none comes; 0: there is a leader, or no such stream. */

@@ -30,7 +30,10 @@ export const headerOf = (server: ServerState, revision: bigint): ResponseHeader 
 });
 
 /** The header of calls that etcd answers without looking at the store: its revision stays 0. */
-export const headerWithoutRevision = (server: ServerState): ResponseHeader => ({ ...headerOf(server, 0n), revision: 0n });
+export const headerWithoutRevision = (server: ServerState): ResponseHeader => ({
+  ...headerOf(server, 0n),
+  revision: 0n,
+});
 
 /** Answers a unary call and ends it. Nothing happens if the client has gone. */
 export function answer<Response extends Headed>(
@@ -42,7 +45,14 @@ export function answer<Response extends Headed>(
 ): void {
   const header = response.header ?? headerOf(server, 0n);
   const full = header.memberId === 0n ? headerOf(server, header.revision) : header;
-  answerWhole(server, id, method, extended(response, { header: full }), Number(full.revision), cause);
+  answerWhole(
+    server,
+    id,
+    method,
+    extended(response, { header: full }),
+    Number(full.revision),
+    cause,
+  );
 }
 
 /** The same for the few answers that etcd gives without a header. */
@@ -66,7 +76,11 @@ function answerWhole<Response extends object>(
 ): void {
   const call = server.calls.get(id);
   if (call === undefined) return;
-  const event = server.out.emit('request-answered', { client: id.client, call: id.call, code: 0, message: '', revision }, cause);
+  const event = server.out.emit(
+    'request-answered',
+    { client: id.client, call: id.call, code: 0, message: '', revision },
+    cause,
+  );
   if (isCounted(call)) {
     server.metrics.callsOf(call.method).sent++;
     server.metrics.handled(call.method, 0);
@@ -85,10 +99,16 @@ function sendMessage(server: ServerState, id: CallId, body: Bytes, event: EventI
 
 /** Whether the gRPC server sees a call: those of the gateway go through it too. */
 export const isCounted = ({ id, http }: Pick<OpenCall, 'id' | 'http'>): boolean =>
-  id.client !== INNER_CLIENT && (http === undefined || http.kind === 'unary' || http.kind === 'stream');
+  id.client !== INNER_CLIENT &&
+  (http === undefined || http.kind === 'unary' || http.kind === 'stream');
 
 /** Ends a call with an error. Nothing happens if the client has gone. */
-export function fail(server: ServerState, id: CallId, found: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+export function fail(
+  server: ServerState,
+  id: CallId,
+  found: Pick<ApiError, 'code' | 'message'>,
+  cause: EventId,
+): void {
   const call = server.calls.get(id);
   if (call === undefined) return;
   const error = { code: codeOf(server.config, found), message: found.message };
@@ -98,7 +118,8 @@ export function fail(server: ServerState, id: CallId, found: Pick<ApiError, 'cod
     cause,
   );
   if (isCounted(call)) server.metrics.handled(call.method, error.code);
-  if (call.http === undefined) server.out.reply({ type: 'end', id, code: error.code, message: error.message }, event);
+  if (call.http === undefined)
+    server.out.reply({ type: 'end', id, code: error.code, message: error.message }, event);
   else httpEnd(server, call, call.http, error, event);
   server.calls.close(id);
 }

@@ -17,7 +17,9 @@ import type { EventId } from '#base/brand.ts';
 import type { ApiError } from '#etcd/api/errors.ts';
 
 /** What applying gives: the response as the state machine makes it, or etcd's error. */
-export type Applied<T> = { readonly ok: true; readonly response: T } | { readonly ok: false; readonly error: ApiError };
+export type Applied<T> =
+  | { readonly ok: true; readonly response: T }
+  | { readonly ok: false; readonly error: ApiError };
 
 export const applied = <T>(response: T): Applied<T> => ({ ok: true, response });
 

@@ -4,13 +4,24 @@
  */
 
 import { Code, type ApiError } from '#etcd/api/errors.ts';
-import { errorBody, gatewayStatus, isGateway2, streamErrorLine, streamResultLine } from '#etcd/api/json/gateway.ts';
+import {
+  errorBody,
+  gatewayStatus,
+  isGateway2,
+  streamErrorLine,
+  streamResultLine,
+} from '#etcd/api/json/gateway.ts';
 import { goJsonString, messageToJson, messageToProtoJson } from '#etcd/api/json/encode.ts';
 import { methodByPath } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import type { HttpCall, OpenCall } from '#etcd/server/state/calls.ts';
-import { sendHead, sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
+import {
+  sendHead,
+  sendPlainError,
+  sendWhole,
+  type Header,
+} from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { failV2 } from '#etcd/server/responses/v2-failure.ts';
 import { sendMemberResponse } from '#etcd/server/responses/v2-members.ts';
@@ -22,19 +33,39 @@ const GRPC_TYPE: Header = ['Grpc-Metadata-Content-Type', 'application/grpc'];
 const TRAILER: Header = ['Trailer', 'Grpc-Trailer-Content-Type'];
 
 /** A response of a call, on its way to a client that speaks HTTP. */
-export function httpMessage(server: ServerState, call: OpenCall, http: HttpCall, response: object, event: EventId): void {
+export function httpMessage(
+  server: ServerState,
+  call: OpenCall,
+  http: HttpCall,
+  response: object,
+  event: EventId,
+): void {
   if (http.kind === 'health') return sendHealth(server, call, undefined, event);
-  if (http.kind === 'probe') return sendProbe(server, call, { ...http, lines: [...(http.lines ?? []), '[+]linearizable_read ok'] }, event);
+  if (http.kind === 'probe')
+    return sendProbe(
+      server,
+      call,
+      { ...http, lines: [...(http.lines ?? []), '[+]linearizable_read ok'] },
+      event,
+    );
   if (http.kind === 'peer') return answerPeerCall(server, call, response, event);
   if (http.kind === 'v2') return sendMemberResponse(server, call, response, event);
   const type = methodByPath(call.method)?.responseType ?? '';
   if (http.kind === 'unary') {
     const gateway = gatewayOf(server.config);
     const isSpaced = gateway === '3.5 of Debian';
-    const json = isGateway2(gateway) ? messageToProtoJson(type, response, isSpaced) : messageToJson(type, response);
+    const json = isGateway2(gateway)
+      ? messageToProtoJson(type, response, isSpaced)
+      : messageToJson(type, response);
     const chunked = http.takesTrailers === true;
     // Only earlier ones of version 2 say how long an answer is, however long.
-    sendWhole(server, call.id, { status: 200, headers: [JSON_TYPE, GRPC_TYPE], chunked, tellsLength: isSpaced && !chunked }, json, event);
+    sendWhole(
+      server,
+      call.id,
+      { status: 200, headers: [JSON_TYPE, GRPC_TYPE], chunked, tellsLength: isSpaced && !chunked },
+      json,
+      event,
+    );
     return;
   }
   openStream(server, call, http, { status: 200, hasMessage: true }, event);
@@ -61,7 +92,12 @@ export function httpEnd(
   }
   if (http.kind === 'probe') {
     if (code === 0) return;
-    sendProbe(server, call, { ...http, lines: [...(http.lines ?? []), `[-]linearizable_read failed: ${error.message}`] }, event);
+    sendProbe(
+      server,
+      call,
+      { ...http, lines: [...(http.lines ?? []), `[-]linearizable_read failed: ${error.message}`] },
+      event,
+    );
     return;
   }
   if (http.kind === 'peer') return endPeerCall(server, call, error, event);
@@ -73,19 +109,42 @@ export function httpEnd(
     if (code === 0) return;
     const isNewer = isGateway2(gateway);
     const chunked = !isNewer || http.takesTrailers === true;
-    const headers = [...(isNewer ? newerErrorHeaders(error) : [JSON_TYPE]), ...(chunked ? [TRAILER] : [])];
-    sendWhole(server, call.id, { status: gatewayStatus(code, gateway), headers, chunked }, errorBody(error, gateway), event);
+    const headers = [
+      ...(isNewer ? newerErrorHeaders(error) : [JSON_TYPE]),
+      ...(chunked ? [TRAILER] : []),
+    ];
+    sendWhole(
+      server,
+      call.id,
+      { status: gatewayStatus(code, gateway), headers, chunked },
+      errorBody(error, gateway),
+      event,
+    );
     return;
   }
-  openStream(server, call, http, { status: code === 0 ? 200 : gatewayStatus(code, gateway), hasMessage: false }, event);
+  openStream(
+    server,
+    call,
+    http,
+    { status: code === 0 ? 200 : gatewayStatus(code, gateway), hasMessage: false },
+    event,
+  );
   server.out.reply(
-    { type: 'http-body', id: call.id, body: code === 0 ? EMPTY_BYTES : utf8(streamErrorLine(error, gateway)), last: true },
+    {
+      type: 'http-body',
+      id: call.id,
+      body: code === 0 ? EMPTY_BYTES : utf8(streamErrorLine(error, gateway)),
+      last: true,
+    },
     event,
   );
 }
 
 /** Who is not known is told how to be. */
-export const newerErrorHeaders = ({ code, message }: Pick<ApiError, 'code' | 'message'>): readonly Header[] =>
+export const newerErrorHeaders = ({
+  code,
+  message,
+}: Pick<ApiError, 'code' | 'message'>): readonly Header[] =>
   code === Code.Unauthenticated ? [JSON_TYPE, ['Www-Authenticate', message]] : [JSON_TYPE];
 
 interface StreamHead {
@@ -94,32 +153,64 @@ interface StreamHead {
   readonly hasMessage: boolean;
 }
 
-function openStream(server: ServerState, call: OpenCall, http: HttpCall, { status, hasMessage }: StreamHead, event: EventId): void {
+function openStream(
+  server: ServerState,
+  call: OpenCall,
+  http: HttpCall,
+  { status, hasMessage }: StreamHead,
+  event: EventId,
+): void {
   if (http.started) return;
   server.calls.open({ ...call, http: { ...http, started: true } });
   // A call that ended without a message never sent the metadata that this header comes from; the newer gateway then has
   // no type to tell either.
   const isEmpty = !hasMessage && status === 200 && isGateway2(gatewayOf(server.config));
-  sendHead(server, call.id, { status, headers: hasMessage ? [JSON_TYPE, GRPC_TYPE] : isEmpty ? [] : [JSON_TYPE] }, undefined, event);
+  sendHead(
+    server,
+    call.id,
+    { status, headers: hasMessage ? [JSON_TYPE, GRPC_TYPE] : isEmpty ? [] : [JSON_TYPE] },
+    undefined,
+    event,
+  );
 }
 
 /** What /livez and /readyz say: the lines if one failed or all are wanted, and `ok` behind. */
-export function sendProbe(server: ServerState, call: Pick<OpenCall, 'id'>, { verbose, lines = [] }: HttpCall, event: EventId): void {
+export function sendProbe(
+  server: ServerState,
+  call: Pick<OpenCall, 'id'>,
+  { verbose, lines = [] }: HttpCall,
+  event: EventId,
+): void {
   const text = lines.map((line) => `${line}\n`).join('');
-  if (lines.some((line) => line.startsWith('[-]'))) return sendPlainError(server, call.id, { status: 503 }, text, event);
+  if (lines.some((line) => line.startsWith('[-]')))
+    return sendPlainError(server, call.id, { status: 503 }, text, event);
   const headers: readonly Header[] = [
     ['Content-Type', 'text/plain; charset=utf-8'],
     ['X-Content-Type-Options', 'nosniff'],
   ];
-  sendWhole(server, call.id, { status: 200, headers }, `${verbose === true ? text : ''}ok\n`, event);
+  sendWhole(
+    server,
+    call.id,
+    { status: 200, headers },
+    `${verbose === true ? text : ''}ok\n`,
+    event,
+  );
 }
 
 /** What a health probe says. @param reason why not; undefined: healthy */
-export function sendHealth(server: ServerState, call: Pick<OpenCall, 'id'>, reason: string | undefined, event: EventId): void {
+export function sendHealth(
+  server: ServerState,
+  call: Pick<OpenCall, 'id'>,
+  reason: string | undefined,
+  event: EventId,
+): void {
   const has = reason === undefined;
   server.metrics.add(has ? 'healthSuccess' : 'healthFailures');
-  const more = !versionRules(server.config).healthIsRead ? '' : `,"reason":${goJsonString(reason ?? '')}`;
+  const more = !versionRules(server.config).healthIsRead
+    ? ''
+    : `,"reason":${goJsonString(reason ?? '')}`;
   const body = `{"health":"${has}"${more}}`;
-  if (has) sendWhole(server, call.id, { status: 200, detected: 'text/plain; charset=utf-8' }, body, event);
+  if (has)
+    sendWhole(server, call.id, { status: 200, detected: 'text/plain; charset=utf-8' }, body, event);
   else sendPlainError(server, call.id, { status: 503 }, body, event);
 }

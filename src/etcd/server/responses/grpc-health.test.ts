@@ -6,16 +6,24 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 it.each([
   [true, [[1, 2, 1], [2], [1]]],
   [false, [[1], [1], [1]]],
-])('a member that defragments says NOT_SERVING if it was told to: %s', (stopGrpcOnDefrag, expected) => {
-  const c = new TestCluster({ nodes: 1, config: { profile: '3.6', settings: { stopGrpcOnDefrag } } }).boot();
-  const ask = (path: string) => c.open(0, { ...MaintenanceService.Status, path }, {}); // its request is empty too
-  const watch = ask(HEALTH_WATCH);
-  c.run(200 * MS);
-  c.swap(0);
-  c.open(0, MaintenanceService.Defragment, {});
-  const during = ask(HEALTH_CHECK);
-  c.run(50 * MS);
-  const after = ask(HEALTH_CHECK);
-  c.run(50 * MS);
-  expect([watch, during, after].map((call) => c.record(call).messages.map(([, status]) => status))).toEqual(expected);
-});
+])(
+  'a member that defragments says NOT_SERVING if it was told to: %s',
+  (stopGrpcOnDefrag, expected) => {
+    const c = new TestCluster({
+      nodes: 1,
+      config: { profile: '3.6', settings: { stopGrpcOnDefrag } },
+    }).boot();
+    const ask = (path: string) => c.open(0, { ...MaintenanceService.Status, path }, {}); // its request is empty too
+    const watch = ask(HEALTH_WATCH);
+    c.run(200 * MS);
+    c.swap(0);
+    c.open(0, MaintenanceService.Defragment, {});
+    const during = ask(HEALTH_CHECK);
+    c.run(50 * MS);
+    const after = ask(HEALTH_CHECK);
+    c.run(50 * MS);
+    expect(
+      [watch, during, after].map((call) => c.record(call).messages.map(([, status]) => status)),
+    ).toEqual(expected);
+  },
+);

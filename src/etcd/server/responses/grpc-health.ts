@@ -21,9 +21,12 @@ const STATUS_FIELD = 8;
 /** @param request a `HealthCheckRequest` */
 const namesService = (request: Bytes): boolean => (request[1] ?? 0) > 0;
 
-const stopsOnDefrag = (server: ServerState): boolean => settingsOf(server.config).stopGrpcOnDefrag === true;
+const stopsOnDefrag = (server: ServerState): boolean =>
+  settingsOf(server.config).stopGrpcOnDefrag === true;
 const statusOf = (server: ServerState): number =>
-  stopsOnDefrag(server) && server.loop.backend.type === 'defragmenting' ? STATUS.notServing : STATUS.serving;
+  stopsOnDefrag(server) && server.loop.backend.type === 'defragmenting'
+    ? STATUS.notServing
+    : STATUS.serving;
 
 function send(server: ServerState, { id, method }: OpenCall, status: number, cause: EventId): void {
   server.metrics.callsOf(method).sent++;
@@ -31,7 +34,8 @@ function send(server: ServerState, { id, method }: OpenCall, status: number, cau
 }
 
 export function checkHealth(server: ServerState, call: OpenCall, request: Bytes): void {
-  if (namesService(request)) return fail(server, call.id, { code: Code.NotFound, message: 'unknown service' }, call.event);
+  if (namesService(request))
+    return fail(server, call.id, { code: Code.NotFound, message: 'unknown service' }, call.event);
   send(server, call, statusOf(server), call.event);
   fail(server, call.id, { code: Code.OK, message: '' }, call.event);
 }
@@ -44,5 +48,7 @@ export function watchHealth(server: ServerState, call: OpenCall, request: Bytes)
 
 /** A defragmentation has begun or ended. */
 export function tellHealthWatchers(server: ServerState, cause: EventId): void {
-  if (stopsOnDefrag(server)) for (const call of server.calls.ofMethod(HEALTH_WATCH)) send(server, call, statusOf(server), cause);
+  if (stopsOnDefrag(server))
+    for (const call of server.calls.ofMethod(HEALTH_WATCH))
+      send(server, call, statusOf(server), cause);
 }

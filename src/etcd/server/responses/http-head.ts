@@ -51,23 +51,39 @@ export interface Framing {
 }
 
 /** Sends the head of an answer. @param length of the body; undefined: chunks */
-export function sendHead(server: ServerState, id: CallId, framing: Framing, length: number | undefined, event: EventId): void {
+export function sendHead(
+  server: ServerState,
+  id: CallId,
+  framing: Framing,
+  length: number | undefined,
+  event: EventId,
+): void {
   const { status, headers = [], detected, isPeer = false, tellsLength = false } = framing;
   const now = wallMillis(server);
-  const said: readonly Header[] = tellsLength ? [...headers, ['Content-Length', `${length ?? 0}`]] : headers;
+  const said: readonly Header[] = tellsLength
+    ? [...headers, ['Content-Length', `${length ?? 0}`]]
+    : headers;
   server.out.reply(
     {
       type: 'http-head',
       id,
       status,
       headers: [
-        ...(isPeer ? said : [...CORS, ...said]).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)),
+        ...(isPeer ? said : [...CORS, ...said]).toSorted(([a], [b]) =>
+          a < b ? -1 : a > b ? 1 : 0,
+        ),
         ['Date', httpDate(now)],
         // Nothing is said of a length where there is no body by the status, or where HEAD would have had chunks or a
         // page of a redirect.
-        ...(tellsLength || status === 204 || (framing.isHead === true && (status === 301 || length === undefined))
+        ...(tellsLength ||
+        status === 204 ||
+        (framing.isHead === true && (status === 301 || length === undefined))
           ? []
-          : [length === undefined ? (['Transfer-Encoding', 'chunked'] as const) : (['Content-Length', `${length}`] as const)]),
+          : [
+              length === undefined
+                ? (['Transfer-Encoding', 'chunked'] as const)
+                : (['Content-Length', `${length}`] as const),
+            ]),
         ...(detected === undefined ? [] : [['Content-Type', detected] as const]),
       ],
     },
@@ -76,15 +92,31 @@ export function sendHead(server: ServerState, id: CallId, framing: Framing, leng
 }
 
 /** Sends a whole answer. */
-export function sendWhole(server: ServerState, id: CallId, framing: Framing, body: string | Bytes, event: EventId): void {
+export function sendWhole(
+  server: ServerState,
+  id: CallId,
+  framing: Framing,
+  body: string | Bytes,
+  event: EventId,
+): void {
   const bytes = typeof body === 'string' ? utf8(body) : body;
-  const isChunked = framing.tellsLength !== true && (framing.chunked === true || bytes.length > BUFFER_BYTES);
+  const isChunked =
+    framing.tellsLength !== true && (framing.chunked === true || bytes.length > BUFFER_BYTES);
   sendHead(server, id, framing, isChunked ? undefined : bytes.length, event);
-  server.out.reply({ type: 'http-body', id, body: framing.isHead === true ? EMPTY_BYTES : bytes, last: true }, event);
+  server.out.reply(
+    { type: 'http-body', id, body: framing.isHead === true ? EMPTY_BYTES : bytes, last: true },
+    event,
+  );
 }
 
 /** A plain error as Go's http.Error writes it. @param extra headers that sort before Content-Type */
-export function sendPlainError(server: ServerState, id: CallId, framing: Framing, text: string, event: EventId): void {
+export function sendPlainError(
+  server: ServerState,
+  id: CallId,
+  framing: Framing,
+  text: string,
+  event: EventId,
+): void {
   const headers: readonly Header[] = [
     ...(framing.headers ?? []),
     ['Content-Type', 'text/plain; charset=utf-8'],

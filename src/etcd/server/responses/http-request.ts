@@ -21,7 +21,11 @@ export interface ParsedHttpRequest {
 export const headerOf = ({ headers }: Pick<HttpItem, 'headers'>, name: string): string =>
   headers.find(([key]) => key.toLowerCase() === name)?.[1] ?? '';
 
-export const framingOf = ({ item, isPeer }: ParsedHttpRequest, status: number, headers: readonly Header[] = []): Framing => ({
+export const framingOf = (
+  { item, isPeer }: ParsedHttpRequest,
+  status: number,
+  headers: readonly Header[] = [],
+): Framing => ({
   status,
   headers,
   isPeer,
@@ -29,8 +33,18 @@ export const framingOf = ({ item, isPeer }: ParsedHttpRequest, status: number, h
 });
 
 /** Refuses another method than those that a handler allows. */
-export function isRefused(server: ServerState, ask: ParsedHttpRequest, ...allowed: readonly string[]): boolean {
+export function isRefused(
+  server: ServerState,
+  ask: ParsedHttpRequest,
+  ...allowed: readonly string[]
+): boolean {
   if (allowed.includes(ask.item.method)) return false;
-  sendPlainError(server, ask.item.id, framingOf(ask, 405, [['Allow', allowed.join(',')]]), 'Method Not Allowed', ask.event);
+  sendPlainError(
+    server,
+    ask.item.id,
+    framingOf(ask, 405, [['Allow', allowed.join(',')]]),
+    'Method Not Allowed',
+    ask.event,
+  );
   return true;
 }

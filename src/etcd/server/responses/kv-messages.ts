@@ -37,7 +37,13 @@ export const toEventMessage = (event: WatchEvent): Event => ({
 });
 
 const ORDERS: readonly NonNullable<EngineRange['sortOrder']>[] = ['none', 'ascend', 'descend'];
-const TARGETS: readonly NonNullable<EngineRange['sortTarget']>[] = ['key', 'version', 'create', 'mod', 'value'];
+const TARGETS: readonly NonNullable<EngineRange['sortTarget']>[] = [
+  'key',
+  'version',
+  'create',
+  'mod',
+  'value',
+];
 
 export function toEngineRange(r: RangeRequest): EngineRange {
   return {

@@ -1,7 +1,13 @@
 /** Answers to calls that came by HTTP to the peer port: promotions and questions about leases. */
 
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
-import { LeaseKeepAliveResponse, LeaseTimeToLiveResponse, MemberPromoteResponse, ResponseHeader, type Member } from '#etcd/api/gen/rpc.ts';
+import {
+  LeaseKeepAliveResponse,
+  LeaseTimeToLiveResponse,
+  MemberPromoteResponse,
+  ResponseHeader,
+  type Member,
+} from '#etcd/api/gen/rpc.ts';
 import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
 import { BinaryWriter } from '#etcd/api/wire.ts';
 import type { EventId } from '#base/brand.ts';
@@ -18,13 +24,26 @@ export const WRAPPED = 0x0a;
 const PROTOBUF_TYPE: Header = ['Content-Type', 'application/protobuf'];
 
 /** The members, as one tells them to another. */
-export function sendMembers(server: ServerState, call: CallId, all: readonly Member[], event: EventId): void {
-  const members = all.map(({ ID: id, peerURLs: peerUrls, name, clientURLs: clientUrls, isLearner }) => {
-    const urls = clientUrls.length === 0 ? '' : `,"clientURLs":${JSON.stringify(clientUrls)}`;
-    const learner = isLearner ? ',"isLearner":true' : '';
-    return `{"id":${id},"peerURLs":${JSON.stringify(peerUrls)}${learner}${name === '' ? '' : `,"name":${JSON.stringify(name)}`}${urls}}`;
-  });
-  sendWhole(server, call, { status: 200, headers: [JSON_TYPE, clusterHeader(server)], isPeer: true }, `[${members.join(',')}]\n`, event);
+export function sendMembers(
+  server: ServerState,
+  call: CallId,
+  all: readonly Member[],
+  event: EventId,
+): void {
+  const members = all.map(
+    ({ ID: id, peerURLs: peerUrls, name, clientURLs: clientUrls, isLearner }) => {
+      const urls = clientUrls.length === 0 ? '' : `,"clientURLs":${JSON.stringify(clientUrls)}`;
+      const learner = isLearner ? ',"isLearner":true' : '';
+      return `{"id":${id},"peerURLs":${JSON.stringify(peerUrls)}${learner}${name === '' ? '' : `,"name":${JSON.stringify(name)}`}${urls}}`;
+    },
+  );
+  sendWhole(
+    server,
+    call,
+    { status: 200, headers: [JSON_TYPE, clusterHeader(server)], isPeer: true },
+    `[${members.join(',')}]\n`,
+    event,
+  );
 }
 
 /** @returns undefined if there is no such lease */
@@ -35,14 +54,24 @@ function leaseBody(method: string, response: object): Bytes | undefined {
   }
   const left = LeaseTimeToLiveResponse.create({ ...response, header: ResponseHeader.create() });
   if (left.grantedTTL === 0n) return undefined;
-  return new BinaryWriter().uint32(WRAPPED).bytes(LeaseTimeToLiveResponse.encode(left).finish()).finish();
+  return new BinaryWriter()
+    .uint32(WRAPPED)
+    .bytes(LeaseTimeToLiveResponse.encode(left).finish())
+    .finish();
 }
 
 /** @param response of the gRPC call that does the same */
-export function answerPeerCall(server: ServerState, { id, method }: OpenCall, response: object, event: EventId): void {
-  if (method === ClusterService.MemberPromote.path) return sendMembers(server, id, MemberPromoteResponse.create(response).members, event);
+export function answerPeerCall(
+  server: ServerState,
+  { id, method }: OpenCall,
+  response: object,
+  event: EventId,
+): void {
+  if (method === ClusterService.MemberPromote.path)
+    return sendMembers(server, id, MemberPromoteResponse.create(response).members, event);
   const body = leaseBody(method, response);
-  if (body === undefined) sendPlainError(server, id, { status: 404, isPeer: true }, 'lease not found', event);
+  if (body === undefined)
+    sendPlainError(server, id, { status: 404, isPeer: true }, 'lease not found', event);
   else sendWhole(server, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
 }
 
@@ -61,9 +90,17 @@ export function endPeerCall(
   event: EventId,
 ): void {
   if (error.code === Code.OK) return;
-  if (method !== ClusterService.MemberPromote.path) return sendPlainError(server, id, { status: 400, isPeer: true }, error.message, event);
+  if (method !== ClusterService.MemberPromote.path)
+    return sendPlainError(server, id, { status: 400, isPeer: true }, error.message, event);
   const [status = 500, text] = REFUSALS.get(error.message) ?? [];
-  if (text !== undefined) sendPlainError(server, id, { status, headers: [clusterHeader(server)], isPeer: true }, text, event);
+  if (text !== undefined)
+    sendPlainError(
+      server,
+      id,
+      { status, headers: [clusterHeader(server)], isPeer: true },
+      text,
+      event,
+    );
   else
     sendWhole(
       server,

@@ -10,9 +10,15 @@ import type { V2Call } from '#etcd/server/state/v2-calls.ts';
 import { failMemberChange } from '#etcd/server/responses/v2-members.ts';
 
 /** A call's request was not applied, in time or at all. */
-export function failV2(server: ServerState, open: OpenCall, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+export function failV2(
+  server: ServerState,
+  open: OpenCall,
+  error: Pick<ApiError, 'code' | 'message'>,
+  cause: EventId,
+): void {
   const state: V2Call | undefined = server.v2.take(open.id);
   if (state?.type === 'members') failMemberChange(server, open.id, state, error, cause);
-  else if (state?.type === 'auth') sendMessage(server, open.id, 500, 'Internal Server Error', cause);
+  else if (state?.type === 'auth')
+    sendMessage(server, open.id, 500, 'Internal Server Error', cause);
   else sendKeyError(server, open.id, v2Error(V2Code.RaftInternal, error.message), false, cause);
 }

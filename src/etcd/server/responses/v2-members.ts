@@ -21,12 +21,24 @@ export const memberJson = ({ ID, name, peerURLs, clientURLs }: MemberLike): stri
 };
 
 /** The change is applied. @param response of the v3 call */
-export function sendMemberResponse(server: ServerState, call: OpenCall, response: object, cause: EventId): void {
+export function sendMemberResponse(
+  server: ServerState,
+  call: OpenCall,
+  response: object,
+  cause: EventId,
+): void {
   server.v2.take(call.id);
   if ('member' in response && response.member !== undefined) {
     const { member } = response as rpc.MemberAddResponse; // the only response that has one
-    const body = member === undefined ? '' : `${memberJson({ ...member, name: '', clientURLs: [] })}\n`;
-    sendWhole(server, call.id, { status: 201, headers: [JSON_TYPE, clusterHeader(server)] }, body, cause);
+    const body =
+      member === undefined ? '' : `${memberJson({ ...member, name: '', clientURLs: [] })}\n`;
+    sendWhole(
+      server,
+      call.id,
+      { status: 201, headers: [JSON_TYPE, clusterHeader(server)] },
+      body,
+      cause,
+    );
   } else sendWhole(server, call.id, { status: 204, headers: [clusterHeader(server)] }, '', cause);
 }
 
@@ -44,9 +56,13 @@ export function failMemberChange(
   const { method, memberId } = call;
   const hex = formatId(memberId);
   const isGone = server.machine.cluster.isRemoved(nodeId(memberId));
-  if (method !== 'DELETE' && is(ERRORS.PeerURLExist)) sendMessage(server, id, 409, 'membership: peerURL exists', cause);
-  else if (method === 'POST' && is(ERRORS.MemberExist)) sendMessage(server, id, 409, 'membership: ID exists', cause);
-  else if (method !== 'POST' && is(ERRORS.MemberNotFound) && !isGone) sendMessage(server, id, 404, `No such member: ${hex}`, cause);
-  else if (method === 'DELETE' && is(ERRORS.MemberNotFound)) sendMessage(server, id, 410, `Member permanently removed: ${hex}`, cause);
+  if (method !== 'DELETE' && is(ERRORS.PeerURLExist))
+    sendMessage(server, id, 409, 'membership: peerURL exists', cause);
+  else if (method === 'POST' && is(ERRORS.MemberExist))
+    sendMessage(server, id, 409, 'membership: ID exists', cause);
+  else if (method !== 'POST' && is(ERRORS.MemberNotFound) && !isGone)
+    sendMessage(server, id, 404, `No such member: ${hex}`, cause);
+  else if (method === 'DELETE' && is(ERRORS.MemberNotFound))
+    sendMessage(server, id, 410, `Member permanently removed: ${hex}`, cause);
   else sendMessage(server, id, 500, 'Internal Server Error', cause);
 }

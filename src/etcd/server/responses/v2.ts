@@ -18,7 +18,10 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';
 
 export const JSON_TYPE: Header = ['Content-Type', 'application/json'];
-export const clusterHeader = (server: ServerState): Header => ['X-Etcd-Cluster-Id', formatId(server.clusterId)];
+export const clusterHeader = (server: ServerState): Header => [
+  'X-Etcd-Cluster-Id',
+  formatId(server.clusterId),
+];
 
 /** What an answer about the store says of it. @param index the store's */
 export const storeHeaders = (server: ServerState, index: number): readonly Header[] => [
@@ -36,17 +39,36 @@ interface KeyAnswer {
 }
 
 /** Puts the end of a request into the trace. @returns its event */
-export const traceAnswer = (server: ServerState, { client, call }: CallId, message: string, index: number, cause: EventId): EventId =>
-  server.out.emit('request-answered', { client, call, code: message === '' ? Code.OK : Code.Unknown, message, revision: index }, cause);
+export const traceAnswer = (
+  server: ServerState,
+  { client, call }: CallId,
+  message: string,
+  index: number,
+  cause: EventId,
+): EventId =>
+  server.out.emit(
+    'request-answered',
+    { client, call, code: message === '' ? Code.OK : Code.Unknown, message, revision: index },
+    cause,
+  );
 
 /** Answers a request on the keys. */
-export function sendKeyResult(server: ServerState, id: CallId, result: V2Result, { isHead, noValue }: KeyAnswer, cause: EventId): void {
+export function sendKeyResult(
+  server: ServerState,
+  id: CallId,
+  result: V2Result,
+  { isHead, noValue }: KeyAnswer,
+  cause: EventId,
+): void {
   if (!result.ok) {
     const { error } = result;
     sendKeyError(
       server,
       id,
-      { ...error, cause: error.cause.startsWith(KEYS) ? error.cause.slice(KEYS.length) : error.cause },
+      {
+        ...error,
+        cause: error.cause.startsWith(KEYS) ? error.cause.slice(KEYS.length) : error.cause,
+      },
       isHead,
       cause,
     );
@@ -54,15 +76,29 @@ export function sendKeyResult(server: ServerState, id: CallId, result: V2Result,
   }
   const { event } = result;
   const traced = traceAnswer(server, id, '', event.etcdIndex, cause);
-  const framing = { status: isCreated(event) ? 201 : 200, headers: storeHeaders(server, event.etcdIndex), isHead };
+  const framing = {
+    status: isCreated(event) ? 201 : 200,
+    headers: storeHeaders(server, event.etcdIndex),
+    isHead,
+  };
   sendWhole(server, id, framing, `${eventJson(event, KEYS, noValue)}\n`, traced);
 }
 
 /** Answers a request on the keys with an error. */
-export function sendKeyError(server: ServerState, id: CallId, error: V2Error, isHead: boolean, cause: EventId): void {
+export function sendKeyError(
+  server: ServerState,
+  id: CallId,
+  error: V2Error,
+  isHead: boolean,
+  cause: EventId,
+): void {
   const body = v2ErrorJson(error);
   const traced = traceAnswer(server, id, body, error.index, cause);
-  const headers: readonly Header[] = [JSON_TYPE, clusterHeader(server), ['X-Etcd-Index', `${error.index}`]];
+  const headers: readonly Header[] = [
+    JSON_TYPE,
+    clusterHeader(server),
+    ['X-Etcd-Index', `${error.index}`],
+  ];
   sendWhole(server, id, { status: v2Status(error), headers, isHead }, `${body}\n`, traced);
 }
 
@@ -95,9 +131,20 @@ export function dropV2(server: ServerState, id: CallId): void {
 }
 
 /** Puts the beginning of a request into the trace. @returns its event */
-export const traceRequest = (server: ServerState, { item, event }: ParsedHttpRequest, route: string, key: string): EventId =>
+export const traceRequest = (
+  server: ServerState,
+  { item, event }: ParsedHttpRequest,
+  route: string,
+  key: string,
+): EventId =>
   server.out.emit(
     'request-received',
-    { client: item.id.client, call: item.id.call, method: `${item.method} ${route}`, key: bytesOfText(key), bytes: item.body.length },
+    {
+      client: item.id.client,
+      call: item.id.call,
+      method: `${item.method} ${route}`,
+      key: bytesOfText(key),
+      bytes: item.body.length,
+    },
     event,
   );

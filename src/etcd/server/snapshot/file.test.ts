@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { concatBytes, utf8 } from '#base/bytes.ts';
-import { decodeSnapshotFile, encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
+import {
+  decodeSnapshotFile,
+  encodeDatabase,
+  encodeSnapshotFile,
+} from '#etcd/server/snapshot/file.ts';
 
 const image = utf8('the image');
 const file = encodeSnapshotFile(encodeDatabase(image, 20_480));
@@ -8,7 +12,12 @@ const file = encodeSnapshotFile(encodeDatabase(image, 20_480));
 describe('a snapshot file', () => {
   it('has the size of the database and 32 bytes of hash, as etcd writes it', () => {
     expect(file.length).toBe(20_480 + 32);
-    expect(decodeSnapshotFile(file)).toEqual({ type: 'snapshot', image, databaseBytes: 20_480, hasHash: true });
+    expect(decodeSnapshotFile(file)).toEqual({
+      type: 'snapshot',
+      image,
+      databaseBytes: 20_480,
+      hasHash: true,
+    });
   });
 
   it('is at least as large as what it holds', () => {
@@ -20,13 +29,19 @@ describe('a snapshot file', () => {
   it('is refused when a byte of it has changed, unless the check is skipped', () => {
     const broken = file.slice();
     broken[5000] = 1;
-    expect(decodeSnapshotFile(broken)).toMatchObject({ type: 'error', message: expect.stringMatching(/^expected sha256 \[.*\], got \[/) });
+    expect(decodeSnapshotFile(broken)).toMatchObject({
+      type: 'error',
+      message: expect.stringMatching(/^expected sha256 \[.*\], got \[/),
+    });
     expect(decodeSnapshotFile(broken, true)).toMatchObject({ type: 'snapshot' });
   });
 
   it('is refused without its hash, unless the check is skipped', () => {
     const bare = file.subarray(0, 20_480);
-    expect(decodeSnapshotFile(bare)).toEqual({ type: 'error', message: 'snapshot missing hash but --skip-hash-check=false' });
+    expect(decodeSnapshotFile(bare)).toEqual({
+      type: 'error',
+      message: 'snapshot missing hash but --skip-hash-check=false',
+    });
     expect(decodeSnapshotFile(bare, true)).toMatchObject({ type: 'snapshot', hasHash: false });
   });
 

@@ -28,10 +28,16 @@ export function encodeDatabase(image: Bytes, bytes: number): Bytes {
 }
 
 /** A database with its hash: a whole snapshot file. */
-export const encodeSnapshotFile = (database: Bytes): Bytes => concatBytes([database, sha256(database)]);
+export const encodeSnapshotFile = (database: Bytes): Bytes =>
+  concatBytes([database, sha256(database)]);
 
 export type SnapshotFile =
-  | { readonly type: 'snapshot'; readonly image: Bytes; readonly databaseBytes: number; readonly hasHash: boolean }
+  | {
+      readonly type: 'snapshot';
+      readonly image: Bytes;
+      readonly databaseBytes: number;
+      readonly hasHash: boolean;
+    }
   /** `message` in etcd's words. */
   | { readonly type: 'error'; readonly message: string };
 
@@ -44,14 +50,20 @@ export function decodeSnapshotFile(file: Bytes, skipHashCheck = false): Snapshot
   const databaseBytes = hasHash ? file.length - HASH_BYTES : file.length;
   const database = file.subarray(0, databaseBytes);
   if (!skipHashCheck) {
-    if (!hasHash) return { type: 'error', message: 'snapshot missing hash but --skip-hash-check=false' };
+    if (!hasHash)
+      return { type: 'error', message: 'snapshot missing hash but --skip-hash-check=false' };
     const stored = file.subarray(databaseBytes);
     const actual = sha256(database);
-    if (!equalBytes(stored, actual)) return { type: 'error', message: `expected sha256 ${goBytes(stored)}, got ${goBytes(actual)}` };
+    if (!equalBytes(stored, actual))
+      return {
+        type: 'error',
+        message: `expected sha256 ${goBytes(stored)}, got ${goBytes(actual)}`,
+      };
   }
   try {
     const r = new Reader(database);
-    if (!equalBytes(r.raw(MAGIC.length), MAGIC)) return { type: 'error', message: 'invalid database' };
+    if (!equalBytes(r.raw(MAGIC.length), MAGIC))
+      return { type: 'error', message: 'invalid database' };
     return { type: 'snapshot', image: r.bytes(), databaseBytes, hasHash };
   } catch (error) {
     if (error instanceof DecodeError) return { type: 'error', message: 'invalid database' };

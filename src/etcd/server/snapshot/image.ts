@@ -36,7 +36,8 @@ export function checkpointing(config: MemberConfig, clusterVersion?: string): Ch
   const { leaseCheckpoint, leaseCheckpointPersist } = settingsOf(config);
   if (!leaseCheckpoint) return 'off';
   const { storesCheckpoints, alwaysStoresCheckpoints } = versionRules(config);
-  const isKnownToAll = alwaysStoresCheckpoints && clusterVersion !== undefined && clusterVersion >= '3.6';
+  const isKnownToAll =
+    alwaysStoresCheckpoints && clusterVersion !== undefined && clusterVersion >= '3.6';
   return isKnownToAll || (leaseCheckpointPersist && storesCheckpoints) ? 'persisted' : 'on';
 }
 
@@ -61,8 +62,16 @@ export function freshMachine(config: MemberConfig): StateMachine {
  * @param what `replicated`: what all members share; `all`: this member's own clockwork too, for checkpoints
  * @param blocks see {@link encodeStore}
  */
-export function writeMachine(w: Writer, machine: StateMachine, what: 'replicated' | 'all', blocks?: Bytes[]): void {
-  w.u8(FORM.newest).varint(machine.appliedIndex).varint(machine.appliedTerm).varint(machine.changedIndex);
+export function writeMachine(
+  w: Writer,
+  machine: StateMachine,
+  what: 'replicated' | 'all',
+  blocks?: Bytes[],
+): void {
+  w.u8(FORM.newest)
+    .varint(machine.appliedIndex)
+    .varint(machine.appliedTerm)
+    .varint(machine.changedIndex);
   writeConfState(w, machine.confState);
   machine.cluster.save(w);
   machine.alarms.save(w, what);
@@ -89,7 +98,18 @@ export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSourc
   // It may come from a member of another version.
   const state = read.profile === profile ? read : { ...read, profile };
   const kv = new WatchableStore({ profile, leases: lessor }, state);
-  return { kv, cluster, alarms, lessor, auth, v2, confState, appliedIndex, appliedTerm, changedIndex };
+  return {
+    kv,
+    cluster,
+    alarms,
+    lessor,
+    auth,
+    v2,
+    confState,
+    appliedIndex,
+    appliedTerm,
+    changedIndex,
+  };
 }
 
 /** A snapshot's data. */
@@ -126,5 +146,6 @@ export function installImage(server: ServerState, data: Bytes): void {
 function forgetFuture(server: ServerState): void {
   const next = server.machine.kv.currentRevision + 1;
   for (const { stream } of server.watches.all())
-    for (const watcher of server.machine.kv.stream(stream).watchers()) watcher.minRevision = Math.min(watcher.minRevision, next);
+    for (const watcher of server.machine.kv.stream(stream).watchers())
+      watcher.minRevision = Math.min(watcher.minRevision, next);
 }

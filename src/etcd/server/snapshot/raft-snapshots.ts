@@ -18,7 +18,8 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 /** Takes a snapshot if enough was applied since the last one. */
 export function snapshotIfDue(server: ServerState): void {
   const { machine, loop, config } = server;
-  if (machine.appliedIndex - loop.snapshotIndex <= config.snapshotCount && !loop.isSnapshotForced) return trimIfDue(server);
+  if (machine.appliedIndex - loop.snapshotIndex <= config.snapshotCount && !loop.isSnapshotForced)
+    return trimIfDue(server);
   // Entries may be applied before they are in the stable log here: the snapshot waits for them.
   if (server.log.lastIndex() >= machine.appliedIndex) takeSnapshot(server);
 }
@@ -27,7 +28,10 @@ export function snapshotIfDue(server: ServerState): void {
  * Takes a snapshot at the applied index, which must be in the stable log.
  * @param kept how many applied entries stay in the log
  */
-export function takeSnapshot(server: ServerState, kept = server.config.snapshotCatchUpEntries): void {
+export function takeSnapshot(
+  server: ServerState,
+  kept = server.config.snapshotCatchUpEntries,
+): void {
   const { machine, loop, config } = server;
   const { appliedIndex: index } = machine;
   const cause = server.out.log('triggering-snapshot', {
@@ -39,11 +43,19 @@ export function takeSnapshot(server: ServerState, kept = server.config.snapshotC
   });
   loop.isSnapshotForced = false;
   const data = encodeImage(machine);
-  const bytes = saveFile(server, { index, term: machine.appliedTerm, confState: machine.confState, data });
+  const bytes = saveFile(server, {
+    index,
+    term: machine.appliedTerm,
+    confState: machine.confState,
+    data,
+  });
   // The copy in memory is only a mark: what is sent is made when it is sent.
   const created = server.log.createSnapshot(index, machine.confState, EMPTY_BYTES);
   // A forced one may come at the index at which the log was last shortened.
-  const isMarked = !created.ok && created.error === 'snapshot-out-of-date' && versionRules(config).trimsLogInMemory;
+  const isMarked =
+    !created.ok &&
+    created.error === 'snapshot-out-of-date' &&
+    versionRules(config).trimsLogInMemory;
   assert(created.ok || isMarked, () => `snapshot at ${index}: ${created.ok ? '' : created.error}`);
   loop.snapshotIndex = index;
   server.out.emit('snapshot-taken', { index, bytes }, cause);
@@ -63,8 +75,13 @@ const TRIM_ENTRIES = 100;
 function trimIfDue(server: ServerState): void {
   if (!versionRules(server.config).trimsLogInMemory) return;
   const { appliedIndex: index, confState } = server.machine;
-  if (index - server.config.snapshotCatchUpEntries - server.log.firstIndex() < TRIM_ENTRIES || server.log.lastIndex() < index) return;
-  if (server.log.createSnapshot(index, confState, EMPTY_BYTES).ok) compactLog(server, index, server.out.cause);
+  if (
+    index - server.config.snapshotCatchUpEntries - server.log.firstIndex() < TRIM_ENTRIES ||
+    server.log.lastIndex() < index
+  )
+    return;
+  if (server.log.createSnapshot(index, confState, EMPTY_BYTES).ok)
+    compactLog(server, index, server.out.cause);
 }
 
 function saveFile(server: ServerState, { index, term, data }: Snapshot): number {
@@ -78,7 +95,12 @@ function saveFile(server: ServerState, { index, term, data }: Snapshot): number 
 }
 
 /** Drops the entries behind a snapshot but for those that slow followers may still need. */
-function compactLog(server: ServerState, index: LogIndex, cause: EventId, kept = server.config.snapshotCatchUpEntries): void {
+function compactLog(
+  server: ServerState,
+  index: LogIndex,
+  cause: EventId,
+  kept = server.config.snapshotCatchUpEntries,
+): void {
   // etcd's first one drops at least the first entry, however many it keeps.
   const upTo = logIndex(Math.max(1, index - kept));
   if (upTo < server.log.firstIndex()) return;
@@ -86,7 +108,8 @@ function compactLog(server: ServerState, index: LogIndex, cause: EventId, kept =
   assert(error === undefined, () => `compaction of the log at ${upTo}: ${error}`);
   server.out.emit('log-compacted', { index: upTo }, cause);
   // At debug level in 3.6.
-  if (!versionRules(server.config).logsBootstrap) server.out.log('compacted-raft-log', { 'compact-index': upTo }, cause);
+  if (!versionRules(server.config).logsBootstrap)
+    server.out.log('compacted-raft-log', { 'compact-index': upTo }, cause);
 }
 
 /** What a follower that is too far behind gets instead of entries: everything applied until now. */
@@ -98,13 +121,20 @@ export function snapshotToSend(server: ServerState, to: NodeId, cause: EventId):
     { 'snapshot-index': machine.appliedIndex, 'remote-peer-id': formatId(to), bytes: data.length },
     cause,
   );
-  return { index: machine.appliedIndex, term: machine.appliedTerm, confState: machine.confState, data };
+  return {
+    index: machine.appliedIndex,
+    term: machine.appliedTerm,
+    confState: machine.confState,
+    data,
+  };
 }
 
 /** Writes a snapshot that came from the leader; durable with the save that it belongs to. @returns bytes */
 export function saveReceivedSnapshot(server: ServerState, snapshot: Snapshot): number {
   const mark = { index: snapshot.index, term: snapshot.term };
-  return saveSnapshotFile(server.disk, { mark, data: snapshot.data }) + server.wal.saveSnapshotMark(mark);
+  return (
+    saveSnapshotFile(server.disk, { mark, data: snapshot.data }) + server.wal.saveSnapshotMark(mark)
+  );
 }
 
 /** A received snapshot is durable: it replaces the state and the log. */

@@ -25,7 +25,9 @@ export type SnapshotStatus =
       /** What 3.6 looks at besides. */
       readonly newer?: {
         readonly version: string;
-        readonly keysHash: { readonly hash: number; readonly revision: number; readonly compactRevision: number } | string;
+        readonly keysHash:
+          | { readonly hash: number; readonly revision: number; readonly compactRevision: number }
+          | string;
       };
     }
   | { readonly type: 'error'; readonly message: string };
@@ -43,14 +45,27 @@ export function snapshotStatus(file: Bytes, config: MemberConfig, at = 0): Snaps
   const others = otherBuckets(machine, versionRules(config).backendHasRaftState);
   const meta = metaPairs(machine, versionRules(config).backendHasRaftState);
   const marks = (kv.finishedCompactRevision >= 0 ? 1 : 0) + (kv.compactRevision >= 0 ? 1 : 0);
-  const pairs = others.reduce((sum, bucket) => sum + bucket.pairs.length, meta.length + marks + kv.storedRevisions);
+  const pairs = others.reduce(
+    (sum, bucket) => sum + bucket.pairs.length,
+    meta.length + marks + kv.storedRevisions,
+  );
   const revision = kv.currentRevision > 1 ? kv.currentRevision : 0;
-  const status = { type: 'status', hash: kv.hashBackend(others, meta), revision, totalKeys: pairs, totalSize: read.databaseBytes } as const;
+  const status = {
+    type: 'status',
+    hash: kv.hashBackend(others, meta),
+    revision,
+    totalKeys: pairs,
+    totalSize: read.databaseBytes,
+  } as const;
   if (!versionRules(config).hasStorageVersion) return status;
   const hashed = kv.hashKv(at);
   const keysHash =
     hashed.type === 'hash'
-      ? { hash: hashed.hash, revision: at === 0 ? kv.currentRevision : at, compactRevision: hashed.compactRevision }
+      ? {
+          hash: hashed.hash,
+          revision: at === 0 ? kv.currentRevision : at,
+          compactRevision: hashed.compactRevision,
+        }
       : toApiError(hashed).message;
   const { version = '' } = machine.cluster;
   // 3.6 counts the keys that exist. A database of 3.5 does not say its version.

@@ -10,8 +10,13 @@ function snapshot(c: TestCluster): { readonly file: Bytes; readonly remaining: r
   const id = c.open(0, MaintenanceService.Snapshot, {});
   c.until(() => c.record(id).end !== undefined);
   expect(c.record(id).end).toEqual({ code: 0, message: '' });
-  const pieces = c.record(id).messages.map((body) => MaintenanceService.Snapshot.response.decode(body));
-  return { file: concatBytes(pieces.map(({ blob }) => blob)), remaining: pieces.map(({ remainingBytes }) => Number(remainingBytes)) };
+  const pieces = c
+    .record(id)
+    .messages.map((body) => MaintenanceService.Snapshot.response.decode(body));
+  return {
+    file: concatBytes(pieces.map(({ blob }) => blob)),
+    remaining: pieces.map(({ remainingBytes }) => Number(remainingBytes)),
+  };
 }
 
 const configOf = (c: TestCluster) => c.slots[0]?.config ?? expect.fail('no slot');
@@ -24,7 +29,12 @@ describe('Maintenance.Snapshot', () => {
     const { file, remaining } = snapshot(c);
     const size = Number(c.call(0, MaintenanceService.Status, {}).response?.dbSize ?? 0n);
     expect(file.length).toBe(size + 32);
-    expect(remaining).toEqual([...Array.from({ length: Math.ceil(size / 32_768) }, (_, i) => Math.max(0, size - 32_768 * (i + 1))), 0]);
+    expect(remaining).toEqual([
+      ...Array.from({ length: Math.ceil(size / 32_768) }, (_, i) =>
+        Math.max(0, size - 32_768 * (i + 1)),
+      ),
+      0,
+    ]);
     expect(decodeSnapshotFile(file)).toMatchObject({ type: 'snapshot', databaseBytes: size });
   });
 
@@ -47,7 +57,10 @@ describe('Maintenance.Snapshot', () => {
 
   it('tells that a file is no database', () => {
     const c = new TestCluster({ nodes: 1 });
-    expect(snapshotStatus(utf8('nothing'), configOf(c))).toEqual({ type: 'error', message: 'invalid database' });
+    expect(snapshotStatus(utf8('nothing'), configOf(c))).toEqual({
+      type: 'error',
+      message: 'invalid database',
+    });
   });
 });
 

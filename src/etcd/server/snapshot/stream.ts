@@ -28,12 +28,17 @@ function versionField(server: ServerState): Readonly<Record<string, string>> {
 }
 
 /** The database as it lies on the disk. */
-export const databaseFile = (server: ServerState): Bytes => encodeDatabase(encodeImage(server.machine), dbSizeOf(server).total);
+export const databaseFile = (server: ServerState): Bytes =>
+  encodeDatabase(encodeImage(server.machine), dbSizeOf(server).total);
 
 /** Takes the picture that is sent; the pieces follow as the client takes them. */
 export function sendSnapshot(server: ServerState, call: OpenCall): void {
   const file = encodeSnapshotFile(databaseFile(server));
-  server.out.log('snapshot-sending', { ...sizeFields(file.length - HASH_BYTES), ...versionField(server) }, call.event);
+  server.out.log(
+    'snapshot-sending',
+    { ...sizeFields(file.length - HASH_BYTES), ...versionField(server) },
+    call.event,
+  );
   server.snapshots.add({ call: call.id, file, sent: 0 });
 }
 
@@ -54,7 +59,11 @@ function sendPiece(server: ServerState, call: OpenCall, sending: Sending): boole
   const end = isHash ? file.length : Math.min(sent + PIECE_BYTES, total);
   const size = sizeFields(total);
   const event = isHash
-    ? server.out.log('snapshot-checksum', { 'total-bytes': total, 'checksum-size': HASH_BYTES }, call.event)
+    ? server.out.log(
+        'snapshot-checksum',
+        { 'total-bytes': total, 'checksum-size': HASH_BYTES },
+        call.event,
+      )
     : call.event;
   const piece = SnapshotResponse.create({
     remainingBytes: BigInt(isHash ? 0 : total - end),
@@ -69,7 +78,15 @@ function sendPiece(server: ServerState, call: OpenCall, sending: Sending): boole
     server,
     call.id,
     { code: Code.OK, message: '' },
-    server.out.log('snapshot-sent', { ...size, took: storageVersion(server) === undefined ? 'now' : '0s', ...versionField(server) }, event),
+    server.out.log(
+      'snapshot-sent',
+      {
+        ...size,
+        took: storageVersion(server) === undefined ? 'now' : '0s',
+        ...versionField(server),
+      },
+      event,
+    ),
   );
   return true;
 }

@@ -27,7 +27,9 @@ export function trimLog(server: ServerState): void {
 
 function entriesToKeep(server: ServerState): number {
   const { appliedIndex } = server.machine;
-  const matched = Math.min(...Array.from(server.raft.basicStatus().progressById.values(), ({ match }) => match));
+  const matched = Math.min(
+    ...Array.from(server.raft.basicStatus().progressById.values(), ({ match }) => match),
+  );
   let kept = 0;
   let bytes = 0;
   for (const { index, data } of server.log.state().entries.toReversed()) {

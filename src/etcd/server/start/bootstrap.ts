@@ -20,10 +20,26 @@ export interface Bootstrap {
 const FIRST_TERM = term(1);
 
 export function bootstrapOf(config: MemberConfig): Bootstrap {
-  const entries = bootstrapMembers(config.initialCluster, config.initialClusterToken).map(({ id, member }, i): Entry => {
-    const context = encodeMember({ id, name: '', peerUrls: member.peerUrls, clientUrls: [], isLearner: false });
-    const data = encodeConfChange({ version: 1, id: 0n, change: { type: 'add-node', nodeId: id }, context });
-    return { type: 'EntryConfChange', term: FIRST_TERM, index: logIndex(i + 1), data };
-  });
-  return { entries, hardState: { term: FIRST_TERM, vote: NO_NODE, commit: logIndex(entries.length) } };
+  const entries = bootstrapMembers(config.initialCluster, config.initialClusterToken).map(
+    ({ id, member }, i): Entry => {
+      const context = encodeMember({
+        id,
+        name: '',
+        peerUrls: member.peerUrls,
+        clientUrls: [],
+        isLearner: false,
+      });
+      const data = encodeConfChange({
+        version: 1,
+        id: 0n,
+        change: { type: 'add-node', nodeId: id },
+        context,
+      });
+      return { type: 'EntryConfChange', term: FIRST_TERM, index: logIndex(i + 1), data };
+    },
+  );
+  return {
+    entries,
+    hardState: { term: FIRST_TERM, vote: NO_NODE, commit: logIndex(entries.length) },
+  };
 }

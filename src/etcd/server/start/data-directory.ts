@@ -32,7 +32,11 @@ export interface Stored {
   readonly entries: number;
 }
 
-function storageOf(hardState: HardState, entries: readonly Entry[], log = new MemoryStorage()): MemoryStorage {
+function storageOf(
+  hardState: HardState,
+  entries: readonly Entry[],
+  log = new MemoryStorage(),
+): MemoryStorage {
   log.append(entries);
   log.setHardState(hardState);
   return log;
@@ -45,19 +49,30 @@ function storageOf(hardState: HardState, entries: readonly Entry[], log = new Me
  */
 export function begin(config: MemberConfig, { remote }: StartInfo, disk: Disk): Stored {
   const isNew = config.initialClusterState === 'new';
-  const { self, clusterId } = isNew ? identityOfNew(config, remote) : identityOfJoining(config, remote);
-  const { entries, hardState } = isNew ? bootstrapOf(config) : { entries: [], hardState: EMPTY_HARD_STATE };
+  const { self, clusterId } = isNew
+    ? identityOfNew(config, remote)
+    : identityOfJoining(config, remote);
+  const { entries, hardState } = isNew
+    ? bootstrapOf(config)
+    : { entries: [], hardState: EMPTY_HARD_STATE };
   const wal = Wal.create(disk, { nodeId: self, clusterId }, config.walSegmentBytes);
   if (isNew) wal.save(hardState, entries);
   wal.sync();
-  return { wal, log: storageOf(hardState, entries), machine: freshMachine(config), isFresh: true, entries: entries.length };
+  return {
+    wal,
+    log: storageOf(hardState, entries),
+    machine: freshMachine(config),
+    isFresh: true,
+    entries: entries.length,
+  };
 }
 
 /** A data directory is taken up again. @throws StartError in the log's words */
 export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
   const { file, broken } = loadNewestSnapshot(disk, snapshotMarks(disk));
   const path = (name: string): string => `${config.dataDir}/member/${name}`;
-  for (const name of broken) out.log('broken-snapshot', { path: path(name), error: 'snap: crc mismatch' });
+  for (const name of broken)
+    out.log('broken-snapshot', { path: path(name), error: 'snap: crc mismatch' });
   const mark = file?.mark ?? { index: logIndex(0), term: term(0) };
   const opened = openWal(disk, mark, config.walSegmentBytes);
   if (opened.type === 'wal-failure') throw new StartError(opened.message);
@@ -74,7 +89,8 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
   const machine = file === undefined ? freshMachine(config) : decodeImage(file.data, config);
   if (isRuleDisabled(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
   const log = new MemoryStorage();
-  if (file !== undefined) log.applySnapshot({ ...mark, confState: machine.confState, data: EMPTY_BYTES });
+  if (file !== undefined)
+    log.applySnapshot({ ...mark, confState: machine.confState, data: EMPTY_BYTES });
   // A snapshot is only taken of what is committed, also where the hard state that says so was not written again.
   const state = { ...opened.state, commit: logIndex(Math.max(opened.state.commit, mark.index)) };
   logRecovered(config, out, machine, state.commit, file?.data.length);
@@ -82,7 +98,13 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
     storageOf(state, opened.entries, log);
     return { wal: opened.wal, log, machine, isFresh: false, entries: opened.entries.length };
   }
-  const { kept, added } = standaloneEntries(state, opened.entries, machine, opened.metadata.nodeId, out);
+  const { kept, added } = standaloneEntries(
+    state,
+    opened.entries,
+    machine,
+    opened.metadata.nodeId,
+    out,
+  );
   opened.wal.save(undefined, added);
   opened.wal.sync();
   storageOf({ ...state, commit: logIndex(state.commit + added.length) }, [...kept, ...added], log);
@@ -94,5 +116,6 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
  * taken away.
  */
 function forgetNewestRevision(kv: StoreState): void {
-  kv.currentRevision = kv.log.between(1, kv.currentRevision).at(-1)?.modRevision ?? kv.currentRevision;
+  kv.currentRevision =
+    kv.log.between(1, kv.currentRevision).at(-1)?.modRevision ?? kv.currentRevision;
 }

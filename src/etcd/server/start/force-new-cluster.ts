@@ -7,7 +7,12 @@
 
 import { logIndex, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
-import { decodeConfChange, encodeConfChange, toV2, type ConfChangeSingle } from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  decodeConfChange,
+  encodeConfChange,
+  toV2,
+  type ConfChangeSingle,
+} from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { HardState } from '#etcd/raft/state.ts';
 import { compareIds, formatId } from '#etcd/server/contract/ids.ts';
@@ -39,7 +44,10 @@ export function standaloneEntries(
 ): Standalone {
   const kept = entries.filter(({ index }) => index <= state.commit);
   if (kept.length < entries.length)
-    out.log('discarding-uncommitted', { entries: entries.length - kept.length, 'commit-index': state.commit });
+    out.log('discarding-uncommitted', {
+      entries: entries.length - kept.length,
+      'commit-index': state.commit,
+    });
   const ids = new Set<NodeId>([...confState.voters, ...confState.learners]);
   for (const entry of kept) {
     if (entry.type === 'EntryNormal') continue;
@@ -49,18 +57,33 @@ export function standaloneEntries(
     }
   }
   const removals = [...ids].filter((id) => id !== self).sort(compareIds);
-  const changes: { readonly change: ConfChangeSingle; readonly context: Uint8Array }[] = removals.map((nodeId) => ({
-    change: { type: 'remove-node', nodeId },
-    context: EMPTY_BYTES,
-  }));
+  const changes: { readonly change: ConfChangeSingle; readonly context: Uint8Array }[] =
+    removals.map((nodeId) => ({
+      change: { type: 'remove-node', nodeId },
+      context: EMPTY_BYTES,
+    }));
   if (!ids.has(self)) {
-    const context = encodeMember({ id: self, name: '', peerUrls: UNKNOWN_PEER_URLS, clientUrls: [], isLearner: false });
+    const context = encodeMember({
+      id: self,
+      name: '',
+      peerUrls: UNKNOWN_PEER_URLS,
+      clientUrls: [],
+      isLearner: false,
+    });
     changes.push({ change: { type: 'add-node', nodeId: self }, context });
   }
   const added = changes.map(({ change, context }, i): Entry => {
     const data = encodeConfChange({ version: 1, id: 0n, change, context });
-    return { type: 'EntryConfChange', term: state.term, index: logIndex(state.commit + 1 + i), data };
+    return {
+      type: 'EntryConfChange',
+      term: state.term,
+      index: logIndex(state.commit + 1 + i),
+      data,
+    };
   });
-  out.log('forcing-restart', { 'local-member-id': formatId(self), 'commit-index': state.commit + added.length });
+  out.log('forcing-restart', {
+    'local-member-id': formatId(self),
+    'commit-index': state.commit + added.length,
+  });
   return { kept, added };
 }

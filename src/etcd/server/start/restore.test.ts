@@ -8,7 +8,8 @@ import { restoreSnapshot, type RestoreOptions } from '#etcd/server/start/restore
 import { TestCluster } from '#etcd/server/testing/cluster.ts';
 
 const PLAIN: RestoreOptions = { skipHashCheck: false, bumpRevision: 0, markCompacted: false };
-const put = (c: TestCluster, key: string, value: string) => c.call(c.leader, KVService.Put, { key: utf8(key), value: utf8(value) });
+const put = (c: TestCluster, key: string, value: string) =>
+  c.call(c.leader, KVService.Put, { key: utf8(key), value: utf8(value) });
 
 /** A snapshot file of a cluster with three keys, one of them under a lease. */
 function snapshotOf(c: TestCluster): Bytes {
@@ -18,7 +19,9 @@ function snapshotOf(c: TestCluster): Bytes {
   c.call(c.leader, KVService.Put, { key: utf8('c'), value: utf8('3'), lease: 7n });
   const id = c.open(c.leader, MaintenanceService.Snapshot, {});
   c.run(2_000_000);
-  const pieces = c.record(id).messages.map((body) => MaintenanceService.Snapshot.response.decode(body).blob);
+  const pieces = c
+    .record(id)
+    .messages.map((body) => MaintenanceService.Snapshot.response.decode(body).blob);
   const file = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0));
   let at = 0;
   for (const piece of pieces) {
@@ -45,7 +48,9 @@ function restoredCluster(file: Bytes, nodes: number, options = PLAIN): TestClust
     slot.disk = diskOf(file, slot.config, options);
   }
   for (const i of c.slots.keys()) c.start(i);
-  c.until(() => c.leader >= 0 && c.slots.every((slot) => (slot.status?.applied ?? 0) >= 2 * nodes + 2));
+  c.until(
+    () => c.leader >= 0 && c.slots.every((slot) => (slot.status?.applied ?? 0) >= 2 * nodes + 2),
+  );
   return c;
 }
 
@@ -55,14 +60,18 @@ describe('a data directory that was restored from a snapshot', () => {
   it('starts a new cluster with new ids, the old keys and the old revision', () => {
     const c = restoredCluster(file, 3);
     const range = c.call(0, KVService.Range, { key: utf8('\0'), rangeEnd: utf8('\0') });
-    expect(range.response?.kvs.map((kv) => `${fromUtf8(kv.key)}=${fromUtf8(kv.value)}@${kv.modRevision}`)).toEqual([
-      'a=1@2',
-      'b=2@3',
-      'c=3@4',
-    ]);
+    expect(
+      range.response?.kvs.map(
+        (kv) => `${fromUtf8(kv.key)}=${fromUtf8(kv.value)}@${kv.modRevision}`,
+      ),
+    ).toEqual(['a=1@2', 'b=2@3', 'c=3@4']);
     expect(range.response?.header?.revision).toBe(4n);
     expect(formatId(range.response?.header?.clusterId ?? 0n)).not.toBe('1355fcfe840232f5');
-    expect(c.call(0, LeaseService.LeaseTimeToLive, { ID: 7n, keys: true }).response?.keys.map((key) => fromUtf8(key))).toEqual(['c']);
+    expect(
+      c
+        .call(0, LeaseService.LeaseTimeToLive, { ID: 7n, keys: true })
+        .response?.keys.map((key) => fromUtf8(key)),
+    ).toEqual(['c']);
     expect(put(c, 'd', '4').code).toBe(0);
   });
 
@@ -84,11 +93,18 @@ describe('a data directory that was restored from a snapshot', () => {
       'wal/0000000000000000-0000000000000000.wal',
     ]);
     expect(formatId(restored.clusterId)).toBe('872190a9abcaf76d');
-    expect(restored.members.map(({ id }) => formatId(id))).toEqual(['111de03d2af0ebbd', '17b6eb6f2dc21a1e']);
+    expect(restored.members.map(({ id }) => formatId(id))).toEqual([
+      '111de03d2af0ebbd',
+      '17b6eb6f2dc21a1e',
+    ]);
   });
 
   it('goes on at a greater revision, with everything before it compacted, if that is asked for', () => {
-    const c = restoredCluster(file, 1, { skipHashCheck: false, bumpRevision: 1_000_000, markCompacted: true });
+    const c = restoredCluster(file, 1, {
+      skipHashCheck: false,
+      bumpRevision: 1_000_000,
+      markCompacted: true,
+    });
     const range = c.call(0, KVService.Range, { key: utf8('a') });
     expect(range.response?.header?.revision).toBe(1_000_004n);
     expect(range.response?.kvs[0]?.modRevision).toBe(2n);
@@ -100,12 +116,22 @@ describe('a data directory that was restored from a snapshot', () => {
     c.start(0);
     c.until(() => c.leader === 0);
     c.run(1_000_000);
-    expect(c.call(0, KVService.Range, { key: utf8('a') }).response?.header?.revision).toBe(1_000_005n);
+    expect(c.call(0, KVService.Range, { key: utf8('a') }).response?.header?.revision).toBe(
+      1_000_005n,
+    );
   });
 
   it.each([
-    ['a file without its hash', (f: Bytes) => f.subarray(0, f.length - 32), 'snapshot missing hash but --skip-hash-check=false'],
-    ['a file cut off', (f: Bytes) => f.subarray(0, 1000), 'snapshot missing hash but --skip-hash-check=false'],
+    [
+      'a file without its hash',
+      (f: Bytes) => f.subarray(0, f.length - 32),
+      'snapshot missing hash but --skip-hash-check=false',
+    ],
+    [
+      'a file cut off',
+      (f: Bytes) => f.subarray(0, 1000),
+      'snapshot missing hash but --skip-hash-check=false',
+    ],
     [
       'a changed byte',
       (f: Bytes) => {
@@ -132,6 +158,11 @@ describe('a data directory that was restored from a snapshot', () => {
       type: 'error',
       message: 'couldn\'t find local name "zz" in the initial cluster configuration',
     });
-    expect(restoreSnapshot(file.subarray(0, file.length - 32), slot.config, { ...PLAIN, skipHashCheck: true }).type).toBe('restored');
+    expect(
+      restoreSnapshot(file.subarray(0, file.length - 32), slot.config, {
+        ...PLAIN,
+        skipHashCheck: true,
+      }).type,
+    ).toBe('restored');
   });
 });

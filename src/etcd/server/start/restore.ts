@@ -71,7 +71,11 @@ export function refuseRestore(config: MemberConfig): string | undefined {
  * @param file what `etcdctl snapshot save` keeps
  * @param config the member as it will be started: its name, its peer URLs, the initial cluster and its token
  */
-export function restoreSnapshot(file: Bytes, config: MemberConfig, options: RestoreOptions): RestoredDirectory {
+export function restoreSnapshot(
+  file: Bytes,
+  config: MemberConfig,
+  options: RestoreOptions,
+): RestoredDirectory {
   const refusal = refuseRestore(config);
   if (refusal !== undefined) return { type: 'error', message: refusal };
   const { self, clusterId } = identityOfNew(config, undefined);
@@ -79,20 +83,28 @@ export function restoreSnapshot(file: Bytes, config: MemberConfig, options: Rest
   if (snapshot.type === 'error') return snapshot;
   const machine = imageOf(snapshot.image, config);
   if (machine === undefined) return { type: 'error', message: 'invalid database' };
-  const members = bootstrapMembers(config.initialCluster, config.initialClusterToken).map(({ id, member }): ClusterMember => ({
-    id,
-    name: '',
-    peerUrls: member.peerUrls,
-    clientUrls: [],
-    isLearner: false,
-  }));
+  const members = bootstrapMembers(config.initialCluster, config.initialClusterToken).map(
+    ({ id, member }): ClusterMember => ({
+      id,
+      name: '',
+      peerUrls: member.peerUrls,
+      clientUrls: [],
+      isLearner: false,
+    }),
+  );
   const revision = machine.kv.currentRevision;
   bumpRevision(machine, options);
   const cluster = new Membership();
   for (const member of members) cluster.put(member);
   const mark = { index: logIndex(members.length), term: term(1) };
   const confState = { ...EMPTY_CONF_STATE, voters: members.map(({ id }) => id) };
-  const restored = { ...machine, cluster, confState, appliedIndex: mark.index, appliedTerm: mark.term };
+  const restored = {
+    ...machine,
+    cluster,
+    confState,
+    appliedIndex: mark.index,
+    appliedTerm: mark.term,
+  };
   const data = encodeImage(restored);
   const disk = new MemoryDisk();
   const wal = Wal.create(disk, { nodeId: self, clusterId }, config.walSegmentBytes);
@@ -107,7 +119,10 @@ export function restoreSnapshot(file: Bytes, config: MemberConfig, options: Rest
   });
   // The database keeps its storage version, while the new cluster has no version yet.
   if ((machine.cluster.version ?? '') > OLDEST_STORAGE) cluster.version = machine.cluster.version;
-  const database = encodeDatabase(cluster.version === undefined ? data : encodeImage(restored), snapshot.databaseBytes);
+  const database = encodeDatabase(
+    cluster.version === undefined ? data : encodeImage(restored),
+    snapshot.databaseBytes,
+  );
   return { type: 'restored', files, database, clusterId, members, revision };
 }
 
@@ -121,7 +136,10 @@ function imageOf(image: Bytes, config: MemberConfig): StateMachine | undefined {
 }
 
 /** The keys stay what they are; only the count of revisions goes on further up. */
-function bumpRevision({ kv }: StateMachine, { bumpRevision: by, markCompacted }: RestoreOptions): void {
+function bumpRevision(
+  { kv }: StateMachine,
+  { bumpRevision: by, markCompacted }: RestoreOptions,
+): void {
   kv.state().currentRevision += by;
   if (!markCompacted) return;
   kv.compact(kv.currentRevision);

@@ -5,7 +5,14 @@
 
 import { AutoCompactor } from '#etcd/server/state/compactor.ts';
 import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
-import { MICROS_PER_SECOND, logIndex, NO_EVENT, NO_NODE, simTime, type NodeId } from '#base/brand.ts';
+import {
+  MICROS_PER_SECOND,
+  logIndex,
+  NO_EVENT,
+  NO_NODE,
+  simTime,
+  type NodeId,
+} from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { encodeEvent } from '#etcd/raft/codec/event-codec.ts';
@@ -18,7 +25,13 @@ import { Tokens } from '#etcd/auth/tokens.ts';
 import { IDLE } from '#etcd/server/state/backend.ts';
 import { Calls } from '#etcd/server/state/calls.ts';
 import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
-import { logBegin, logBootstrap, logConsistentIndex, logListeners, logStores } from '#etcd/server/logging/start-log.ts';
+import {
+  logBegin,
+  logBootstrap,
+  logConsistentIndex,
+  logListeners,
+  logStores,
+} from '#etcd/server/logging/start-log.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { InnerCalls } from '#etcd/server/state/inner-calls.ts';
 import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
@@ -81,7 +94,10 @@ export function raftSettings(
 }
 
 /** Puts the core's events into the trace. @param owner its loop is set as soon as there is one */
-export function raftEventSink(out: Outbox, owner: { readonly loop: LoopState | undefined }): (event: RaftEvent) => void {
+export function raftEventSink(
+  out: Outbox,
+  owner: { readonly loop: LoopState | undefined },
+): (event: RaftEvent) => void {
   return (event) => {
     const id = out.emit('raft', { event: encodeEvent(event) });
     out.lastRaft = id;
@@ -125,7 +141,8 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
     recoveredCommit: 0,
   });
 
-const DISALLOWED_V2 = 'detected disallowed custom content in v2store for stage --v2-deprecation=write-only';
+const DISALLOWED_V2 =
+  'detected disallowed custom content in v2store for stage --v2-deprecation=write-only';
 
 function refuseBootstrap(out: Outbox, error: string): never {
   out.log('bootstrap-failed', { error });
@@ -134,19 +151,32 @@ function refuseBootstrap(out: Outbox, error: string): never {
 
 function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, out: Outbox): void {
   const { hasStorageVersion, clusterVersion } = versionRules(config);
-  if (!hasStorageVersion || migratedTo === undefined || [OLDEST_STORAGE, clusterVersion].includes(migratedTo)) return;
+  if (
+    !hasStorageVersion ||
+    migratedTo === undefined ||
+    [OLDEST_STORAGE, clusterVersion].includes(migratedTo)
+  )
+    return;
   const error = `version "${migratedTo}" is not supported`;
   out.log('schema-invalid', { error });
   refuseBootstrap(out, error);
 }
 
 /** Starts a member on its disk. @throws StartError when etcd would refuse to start */
-export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, out: Outbox): ServerState {
+export function startParts(
+  config: MemberConfig,
+  info: StartInfo,
+  disk: Disk,
+  out: Outbox,
+): ServerState {
   logBegin(config, out, hasWal(disk));
   checkStorageVersion(config, info, out);
-  const { wal, log, machine, isFresh, entries } = hasWal(disk) ? recover(config, disk, out) : begin(config, info, disk);
+  const { wal, log, machine, isFresh, entries } = hasWal(disk)
+    ? recover(config, disk, out)
+    : begin(config, info, disk);
   const { version } = machine.cluster;
-  if (version !== undefined && isOlder(versionRules(config).serverVersion, version)) throw new StartError(OLDER_THAN_CLUSTER);
+  if (version !== undefined && isOlder(versionRules(config).serverVersion, version))
+    throw new StartError(OLDER_THAN_CLUSTER);
   if (!versionRules(config).hasV2 && hasUserKeys(machine.v2)) {
     if (settingsOf(config).skipV2Check !== true) {
       out.log('illegal-v2-content', { error: DISALLOWED_V2 });
@@ -154,7 +184,8 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
     }
     out.log('v2-check-skipped');
   }
-  const members: readonly { readonly isLearner: boolean }[] = info.database?.members ?? machine.cluster.list();
+  const members: readonly { readonly isLearner: boolean }[] =
+    info.database?.members ?? machine.cluster.list();
   const learners = members.filter(({ isLearner }) => isLearner).length;
   if (versionRules(config).countsLearnersAtStart && learners > config.learnersMax)
     refuseBootstrap(out, 'membership: too many learner members in cluster');
@@ -168,7 +199,10 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
   if (isFresh) {
     logConsistentIndex(config, out, 0);
     logBootstrap(found);
-    out.log('starting-local-member', { 'local-member-id': formatId(id), 'cluster-id': formatId(known.clusterId) });
+    out.log('starting-local-member', {
+      'local-member-id': formatId(id),
+      'cluster-id': formatId(known.clusterId),
+    });
   } else {
     if (versionRules(config).logsBootstrap) out.log('bootstrapping-wal');
     out.log('restarting-local-member', {
@@ -190,7 +224,12 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
   if (!isFresh) loop.recoveredCommit = hardState.commit;
   const sink = raftEventSink(out, { loop });
   const prng = createPrng(config.seed, `election/${config.name}/${info.incarnation}`);
-  const raft = RawNode.start({ ...raftSettings(config, id, sink), storage: log, prng, applied: machine.appliedIndex });
+  const raft = RawNode.start({
+    ...raftSettings(config, id, sink),
+    storage: log,
+    prng,
+    applied: machine.appliedIndex,
+  });
   const ids = RequestIds.create(id, wallMicrosOf(config, momentOf(out)) / 1000);
   const server = partsOf({
     config,
@@ -211,7 +250,11 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
     snapshots: new SnapshotStreams(),
     peers: new Peers(),
     metrics: new Metrics(),
-    compactor: new AutoCompactor(info.now, settingsOf(config).autoCompaction, machine.kv.currentRevision),
+    compactor: new AutoCompactor(
+      info.now,
+      settingsOf(config).autoCompaction,
+      machine.kv.currentRevision,
+    ),
     checks: freshChecks({ config, out }, !isFresh),
     tokens: new Tokens(settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
     v2: new V2Calls(),
@@ -242,6 +285,9 @@ function adjustTicks(server: ServerState): void {
     return;
   }
   const ticks = electionTicks(server) - 1;
-  server.out.log('single-node-fast-forward', { 'local-member-id': formatId(server.self), ...tickFields(server, ticks) });
+  server.out.log('single-node-fast-forward', {
+    'local-member-id': formatId(server.self),
+    ...tickFields(server, ticks),
+  });
   forwardTicks(server, ticks);
 }

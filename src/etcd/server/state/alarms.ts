@@ -52,13 +52,16 @@ export class Alarms {
 
   /** @returns false if it was raised already */
   raise(alarm: Alarm): boolean {
-    if (this.#alarms.some((a) => a.type === alarm.type && a.memberId === alarm.memberId)) return false;
+    if (this.#alarms.some((a) => a.type === alarm.type && a.memberId === alarm.memberId))
+      return false;
     if (!this.has(alarm.type)) {
       if (alarm.type === AlarmType.NOSPACE) this.#refusing = 'growth';
       else if (alarm.type === AlarmType.CORRUPT) this.#refusing = 'changes';
       this.#isPastAuth ||= ALARMS.has(alarm.type);
     }
-    this.#alarms = [...this.#alarms, alarm].sort((a, b) => a.type - b.type || compareIds(a.memberId, b.memberId));
+    this.#alarms = [...this.#alarms, alarm].sort(
+      (a, b) => a.type - b.type || compareIds(a.memberId, b.memberId),
+    );
     return true;
   }
 
@@ -77,15 +80,24 @@ export class Alarms {
   save(w: Writer, what: 'replicated' | 'all'): void {
     w.varint(this.#alarms.length);
     for (const { memberId, type } of this.#alarms) w.u64(memberId).varint(type);
-    w.u8(what === 'all' ? REFUSING.indexOf(this.#refusing) + 1 + (this.#isPastAuth ? PAST_AUTH : 0) : 0);
+    w.u8(
+      what === 'all'
+        ? REFUSING.indexOf(this.#refusing) + 1 + (this.#isPastAuth ? PAST_AUTH : 0)
+        : 0,
+    );
   }
 
   /** @throws DecodeError */
   static restore(r: Reader): Alarms {
     const alarms = new Alarms();
     // A client may raise an alarm of any number.
-    for (let n = r.varint(); n > 0; n--) alarms.raise({ memberId: r.u64(), type: r.varint() as AlarmType }); // see above
-    alarms.#refusing = alarms.has(AlarmType.CORRUPT) ? 'changes' : alarms.has(AlarmType.NOSPACE) ? 'growth' : 'nothing';
+    for (let n = r.varint(); n > 0; n--)
+      alarms.raise({ memberId: r.u64(), type: r.varint() as AlarmType }); // see above
+    alarms.#refusing = alarms.has(AlarmType.CORRUPT)
+      ? 'changes'
+      : alarms.has(AlarmType.NOSPACE)
+        ? 'growth'
+        : 'nothing';
     const kept = r.u8();
     alarms.#isPastAuth = kept >= PAST_AUTH;
     alarms.#refusing = REFUSING[(kept % PAST_AUTH) - 1] ?? alarms.#refusing;

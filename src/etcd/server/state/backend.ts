@@ -11,7 +11,12 @@ export type BackendWork =
   | { readonly type: 'idle' }
   /** The disk operation `op` is under way since then. */
   | { readonly type: 'committing'; readonly op: number; readonly since: SimTime }
-  | { readonly type: 'defragmenting'; readonly call: CallId; readonly since: SimTime; readonly doneAt: SimTime };
+  | {
+      readonly type: 'defragmenting';
+      readonly call: CallId;
+      readonly since: SimTime;
+      readonly doneAt: SimTime;
+    };
 
 export const IDLE: BackendWork = { type: 'idle' };
 

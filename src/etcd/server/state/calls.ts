@@ -103,7 +103,9 @@ export class Calls {
 
   overdue(now: SimTime): readonly OpenCall[] {
     if (this.#deadlines.size === 0) return [];
-    return [...this.#deadlines].flatMap(([key, at]) => (at <= now ? (this.#open.get(key) ?? []) : []));
+    return [...this.#deadlines].flatMap(([key, at]) =>
+      at <= now ? (this.#open.get(key) ?? []) : [],
+    );
   }
 
   /** An answer went out on a stream. */
@@ -127,7 +129,15 @@ export class Calls {
 
   save(w: Writer): void {
     w.varint(this.#open.size);
-    for (const { id, method, token, event, http, requireLeader, halfClosed } of this.#open.values()) {
+    for (const {
+      id,
+      method,
+      token,
+      event,
+      http,
+      requireLeader,
+      halfClosed,
+    } of this.#open.values()) {
       w.varint(id.client).varint(id.call).text(method).text(token).varint(event);
       w.bool(requireLeader ?? false).bool(halfClosed ?? false);
       w.u8(http === undefined ? 0 : KINDS.indexOf(http.kind) + 1).bool(http?.started ?? false);
@@ -157,7 +167,10 @@ export class Calls {
       else {
         const verbose = r.bool();
         const text = r.text();
-        calls.open({ ...call, http: { kind, started, verbose, lines: text === '' ? [] : text.split('\n') } });
+        calls.open({
+          ...call,
+          http: { kind, started, verbose, lines: text === '' ? [] : text.split('\n') },
+        });
       }
     }
     return calls;

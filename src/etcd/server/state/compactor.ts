@@ -34,7 +34,12 @@ export class AutoCompactor {
   }
 
   save(w: Writer): void {
-    w.varint(this.at).varint(this.lastRevision).varint(this.lastSuccess).bool(this.isFirst).varint(this.asked).varint(this.askedAt);
+    w.varint(this.at)
+      .varint(this.lastRevision)
+      .varint(this.lastSuccess)
+      .bool(this.isFirst)
+      .varint(this.asked)
+      .varint(this.askedAt);
     w.varint(this.notes.length);
     for (const note of this.notes) w.varint(note);
   }

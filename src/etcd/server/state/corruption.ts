@@ -13,7 +13,11 @@ export interface CheckRound {
   /** When nobody is waited for any more. */
   readonly deadline: SimTime;
   /** This member's hash, and at which revision it was taken. */
-  readonly own: { readonly hash: number; readonly revision: number; readonly compactRevision: number };
+  readonly own: {
+    readonly hash: number;
+    readonly revision: number;
+    readonly compactRevision: number;
+  };
   readonly waitsFor: readonly NodeId[];
   /** At most one of each peer. */
   readonly answers: readonly CheckAnswer[];
@@ -31,7 +35,12 @@ interface StoredHash {
 type Saved =
   | CheckRound
   | null
-  | { readonly round: CheckRound | null; readonly hashes: readonly StoredHash[]; readonly compactAt?: SimTime; readonly checked?: number };
+  | {
+      readonly round: CheckRound | null;
+      readonly hashes: readonly StoredHash[];
+      readonly compactAt?: SimTime;
+      readonly checked?: number;
+    };
 
 /** So many are kept. */
 const HASHES_MAX = 10;

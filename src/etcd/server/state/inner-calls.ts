@@ -75,11 +75,23 @@ export class InnerCalls {
   #lastCall = 0;
 
   /** Makes the next call of a recipe, which then waits for it. */
-  ask<Request>(recipe: Omit<Recipe, 'waitsFor'>, method: Method<Request>, request: Request, cause: EventId): void {
+  ask<Request>(
+    recipe: Omit<Recipe, 'waitsFor'>,
+    method: Method<Request>,
+    request: Request,
+    cause: EventId,
+  ): void {
     const call = ++this.#lastCall;
     this.#recipes.set(call, { ...recipe, waitsFor: call });
     const body = method.request.encode(request).finish();
-    this.#asks.push({ type: 'call', id: innerId(call), method: method.path, body, token: recipe.token, cause });
+    this.#asks.push({
+      type: 'call',
+      id: innerId(call),
+      method: method.path,
+      body,
+      token: recipe.token,
+      cause,
+    });
   }
 
   /** Keeps a recipe that goes on waiting, with what it learned. */
@@ -100,7 +112,8 @@ export class InnerCalls {
 
   /** The recipe that serves a client's call. */
   recipeFor(call: CallId): Recipe | undefined {
-    for (const recipe of this.#recipes.values()) if (callKey(recipe.call) === callKey(call)) return recipe;
+    for (const recipe of this.#recipes.values())
+      if (callKey(recipe.call) === callKey(call)) return recipe;
     return undefined;
   }
 
@@ -114,7 +127,8 @@ export class InnerCalls {
   save(w: Writer): void {
     w.varint(this.#lastCall).varint(this.#recipes.size);
     // A recipe is plain data; its type has no index signature.
-    for (const recipe of this.#recipes.values()) w.bytes(encodePlain(recipe as unknown as Serializable)); // see above
+    for (const recipe of this.#recipes.values())
+      w.bytes(encodePlain(recipe as unknown as Serializable)); // see above
   }
 
   /** @throws DecodeError */
@@ -127,7 +141,11 @@ export class InnerCalls {
 }
 
 /** A recipe at its beginning. */
-export const newRecipe = (call: OpenCall, step: Step, fields: Partial<Recipe>): Omit<Recipe, 'waitsFor'> => ({
+export const newRecipe = (
+  call: OpenCall,
+  step: Step,
+  fields: Partial<Recipe>,
+): Omit<Recipe, 'waitsFor'> => ({
   call: call.id,
   method: call.method,
   token: call.token,
@@ -144,5 +162,6 @@ export const newRecipe = (call: OpenCall, step: Step, fields: Partial<Recipe>): 
 const NOTHING: Bytes = new Uint8Array(0);
 
 /** The header of an inner answer. */
-export const headerIn = (response: { readonly header: ResponseHeader | undefined }): ResponseHeader =>
-  assertDefined(response.header, () => 'an answer without a header');
+export const headerIn = (response: {
+  readonly header: ResponseHeader | undefined;
+}): ResponseHeader => assertDefined(response.header, () => 'an answer without a header');

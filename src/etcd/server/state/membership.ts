@@ -121,7 +121,9 @@ export class Membership {
     const removed = this.removed();
     w.varint(removed.length);
     for (const id of removed) w.u64(id);
-    w.text(`${this.version ?? ''}${this.downgradeTo === undefined ? '' : `${DOWNGRADE_MARK}${this.downgradeTo}`}`);
+    w.text(
+      `${this.version ?? ''}${this.downgradeTo === undefined ? '' : `${DOWNGRADE_MARK}${this.downgradeTo}`}`,
+    );
   }
 
   /** @throws DecodeError */

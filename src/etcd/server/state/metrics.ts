@@ -36,13 +36,22 @@ const HISTOGRAMS = ['walFsync', 'backendCommit', 'snapshotFsync'] as const;
 type HistogramName = (typeof HISTOGRAMS)[number];
 
 /** Upper bounds in µs: from 1 ms on, each twice the last, as etcd's histograms of disks have them. */
-export const BUCKETS_MICROS: readonly number[] = Array.from({ length: 14 }, (_, i) => 1000 * 2 ** i);
+export const BUCKETS_MICROS: readonly number[] = Array.from(
+  { length: 14 },
+  (_, i) => 1000 * 2 ** i,
+);
 
 /** Bounds of round trips: from 0.1 ms on. */
-export const TRIP_BUCKETS_MICROS: readonly number[] = Array.from({ length: 16 }, (_, i) => 100 * 2 ** i);
+export const TRIP_BUCKETS_MICROS: readonly number[] = Array.from(
+  { length: 16 },
+  (_, i) => 100 * 2 ** i,
+);
 
 /** Bounds of applying and reading: from 0.1 ms on. */
-export const WORK_BUCKETS_MICROS: readonly number[] = Array.from({ length: 20 }, (_, i) => 100 * 2 ** i);
+export const WORK_BUCKETS_MICROS: readonly number[] = Array.from(
+  { length: 20 },
+  (_, i) => 100 * 2 ** i,
+);
 
 /** Bounds of the histograms that have their own. */
 export const OWN_BUCKETS_MICROS = {
@@ -65,12 +74,17 @@ interface Observed {
   sumMicros: number;
 }
 
-const fresh = (bounds = BUCKETS_MICROS): Observed => ({ counts: bounds.map(() => 0), count: 0, sumMicros: 0 });
+const fresh = (bounds = BUCKETS_MICROS): Observed => ({
+  counts: bounds.map(() => 0),
+  count: 0,
+  sumMicros: 0,
+});
 
 function observeIn(histogram: Observed, bounds: readonly number[], micros: number): void {
   histogram.count++;
   histogram.sumMicros += micros;
-  for (let i = 0; i < bounds.length; i++) if (micros <= (bounds[i] ?? 0)) histogram.counts[i] = (histogram.counts[i] ?? 0) + 1;
+  for (let i = 0; i < bounds.length; i++)
+    if (micros <= (bounds[i] ?? 0)) histogram.counts[i] = (histogram.counts[i] ?? 0) + 1;
 }
 
 function saveHistogram(w: Writer, { counts, count, sumMicros }: Histogram): void {
@@ -92,7 +106,8 @@ function savePerPeer(w: Writer, ...all: readonly ReadonlyMap<NodeId, number>[]):
 }
 
 function readPerPeer(r: Reader, ...all: readonly Map<NodeId, number>[]): void {
-  for (const counts of all) for (let n = r.varint(); n > 0; n--) counts.set(nodeId(r.u64()), r.varint());
+  for (const counts of all)
+    for (let n = r.varint(); n > 0; n--) counts.set(nodeId(r.u64()), r.varint());
 }
 
 /** What became of the calls of one method. */
@@ -122,7 +137,10 @@ export class Metrics {
   /** How often the connection to a peer broke, and how often a message did not get there. */
   readonly disconnects = new Map<NodeId, number>();
   readonly sendFailures = new Map<NodeId, number>();
-  readonly rare = { defragment: fresh(OWN_BUCKETS_MICROS.defragment), leaseTtl: fresh(OWN_BUCKETS_MICROS.leaseTtl) };
+  readonly rare = {
+    defragment: fresh(OWN_BUCKETS_MICROS.defragment),
+    leaseTtl: fresh(OWN_BUCKETS_MICROS.leaseTtl),
+  };
   /** Learners that this member promoted as the leader. */
   promotions = 0;
   /** When the last compaction ended, Unix seconds. */
@@ -234,7 +252,8 @@ export class Metrics {
       Object.assign(counts, { started: r.varint(), received: r.varint(), sent: r.varint() });
       for (let codes = r.varint(); codes > 0; codes--) counts.handled.set(r.varint(), r.varint());
     }
-    for (let n = r.varint(); n > 0; n--) metrics.roundTrips.set(nodeId(r.u64()), readHistogram(r, TRIP_BUCKETS_MICROS));
+    for (let n = r.varint(); n > 0; n--)
+      metrics.roundTrips.set(nodeId(r.u64()), readHistogram(r, TRIP_BUCKETS_MICROS));
     if (!hasWork) return metrics;
     for (const all of [metrics.succeeded, metrics.failed])
       for (let n = r.varint(); n > 0; n--) all.set(r.text(), readHistogram(r, WORK_BUCKETS_MICROS));

@@ -16,14 +16,26 @@ import { LOG_LEVELS, LOG_LINES, type LogLineName } from '#etcd/server/contract/l
 export type ReplyBody =
   | { readonly type: 'message'; readonly id: CallId; readonly body: Bytes }
   | { readonly type: 'end'; readonly id: CallId; readonly code: number; readonly message: string }
-  | { readonly type: 'http-head'; readonly id: CallId; readonly status: number; readonly headers: readonly (readonly [string, string])[] }
-  | { readonly type: 'http-body'; readonly id: CallId; readonly body: Bytes; readonly last: boolean };
+  | {
+      readonly type: 'http-head';
+      readonly id: CallId;
+      readonly status: number;
+      readonly headers: readonly (readonly [string, string])[];
+    }
+  | {
+      readonly type: 'http-body';
+      readonly id: CallId;
+      readonly body: Bytes;
+      readonly last: boolean;
+    };
 
 /** The client number of the member's own calls (inner-calls.ts); actors count from 1. */
 export const INNER_CLIENT = 0;
 
 /** A reply to one of the member's own calls. */
-export type InnerReply = Extract<ReplyBody, { type: 'message' | 'end' }> & { readonly event: EventId };
+export type InnerReply = Extract<ReplyBody, { type: 'message' | 'end' }> & {
+  readonly event: EventId;
+};
 
 /** What was collected. */
 export interface OutboxContent {
@@ -69,12 +81,23 @@ export class Outbox {
   }
 
   /** A line of etcd's log. @param text the line's own text where it names members; its id stays */
-  log(line: LogLineName, fields: { readonly [key: string]: Serializable } = {}, cause: EventId = this.cause, text?: string): EventId {
+  log(
+    line: LogLineName,
+    fields: { readonly [key: string]: Serializable } = {},
+    cause: EventId = this.cause,
+    text?: string,
+  ): EventId {
     const { id, level, message } = LOG_LINES[line];
     const logger = line.startsWith('leader-') ? 'raft' : '';
     return this.emit(
       'log',
-      { level: LOG_LEVELS.indexOf(level), logger, line: id, message: text ?? message, fields: encodePlain(fields) },
+      {
+        level: LOG_LEVELS.indexOf(level),
+        logger,
+        line: id,
+        message: text ?? message,
+        fields: encodePlain(fields),
+      },
       cause,
     );
   }
@@ -85,7 +108,8 @@ export class Outbox {
 
   reply(reply: ReplyBody, event: EventId): void {
     const whole = extended(reply, { event });
-    if (whole.id.client === INNER_CLIENT && (whole.type === 'message' || whole.type === 'end')) this.#inner.push(whole);
+    if (whole.id.client === INNER_CLIENT && (whole.type === 'message' || whole.type === 'end'))
+      this.#inner.push(whole);
     else this.#replies.push(whole);
   }
 

@@ -39,8 +39,15 @@ export class Peers {
   heard(id: NodeId, now: SimTime, wasExpected: boolean): boolean {
     const peer = this.#peers.get(id);
     if (peer === undefined) {
-      const others = wasExpected ? [] : Array.from(this.#peers.values(), (other) => other.activeSince);
-      this.#peers.set(id, { isActive: true, activeSince: simTime(Math.min(now, ...others)), heardAt: now, beatAt: simTime(0) });
+      const others = wasExpected
+        ? []
+        : Array.from(this.#peers.values(), (other) => other.activeSince);
+      this.#peers.set(id, {
+        isActive: true,
+        activeSince: simTime(Math.min(now, ...others)),
+        heardAt: now,
+        beatAt: simTime(0),
+      });
       return true;
     }
     const wasSilent = wasExpected && now - peer.heardAt > CONNECTION_SILENCE_MICROS;
@@ -90,7 +97,9 @@ export class Peers {
   /** Of these, the one whose connection has stood longest; undefined if none stands. */
   longestConnected(ids: readonly NodeId[], now: SimTime): NodeId | undefined {
     const since = (id: NodeId): number => this.#peers.get(id)?.activeSince ?? 0;
-    return ids.filter((id) => this.isActive(id, now)).sort((a, b) => since(a) - since(b) || compareIds(a, b))[0];
+    return ids
+      .filter((id) => this.isActive(id, now))
+      .sort((a, b) => since(a) - since(b) || compareIds(a, b))[0];
   }
 
   /**
@@ -113,7 +122,8 @@ export class Peers {
   save(w: Writer): void {
     const sorted = [...this.#peers].sort(([a], [b]) => compareIds(a, b));
     w.varint(sorted.length);
-    for (const [id, p] of sorted) w.u64(id).bool(p.isActive).varint(p.activeSince).varint(p.heardAt).varint(p.beatAt);
+    for (const [id, p] of sorted)
+      w.u64(id).bool(p.isActive).varint(p.activeSince).varint(p.heardAt).varint(p.beatAt);
     const refused = [...this.#refused].sort(compareIds);
     w.varint(refused.length);
     for (const id of refused) w.u64(id);

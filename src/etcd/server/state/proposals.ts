@@ -6,7 +6,14 @@
  * Plain data, no callbacks, so that a checkpoint can carry them. Bounded by the clients: each call has at most one.
  */
 
-import { eventIdFromNumber, nodeId, simTime, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
+import {
+  eventIdFromNumber,
+  nodeId,
+  simTime,
+  type EventId,
+  type NodeId,
+  type SimTime,
+} from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { extended } from '#base/serializable.ts';
@@ -24,7 +31,12 @@ export type Waiter =
   /** The compaction that the leader asks for by itself. */
   | { readonly type: 'compactor' }
   /** A renewal of a lease that first has to clear a checkpoint: of this member's client, or of a client of `from`. */
-  | { readonly type: 'renewal'; readonly from: NodeId; readonly call: CallId; readonly lease: bigint };
+  | {
+      readonly type: 'renewal';
+      readonly from: NodeId;
+      readonly call: CallId;
+      readonly lease: bigint;
+    };
 
 export interface Proposal {
   readonly id: bigint;
@@ -37,7 +49,15 @@ export interface Proposal {
   readonly data: Bytes;
 }
 
-const WAITERS = ['call', 'publish', 'cluster-version', 'nobody', 'peer', 'compactor', 'renewal'] as const;
+const WAITERS = [
+  'call',
+  'publish',
+  'cluster-version',
+  'nobody',
+  'peer',
+  'compactor',
+  'renewal',
+] as const;
 
 /** Mutable; owned by the member. */
 export class Proposals {
@@ -108,7 +128,12 @@ export class Proposals {
   /** The id under which a call waits. */
   idOfCall(call: CallId): bigint | undefined {
     for (const { id, waiter } of this.#byId.values()) {
-      if (waiter.type === 'call' && waiter.call.client === call.client && waiter.call.call === call.call) return id;
+      if (
+        waiter.type === 'call' &&
+        waiter.call.client === call.client &&
+        waiter.call.call === call.call
+      )
+        return id;
     }
     return undefined;
   }
@@ -166,5 +191,7 @@ function readWaiter(r: Reader, type: Waiter['type']): Waiter {
   const from = type === 'call' ? undefined : nodeId(r.u64());
   const call = { client: r.varint(), call: r.varint() };
   if (from === undefined) return { type: 'call', call };
-  return type === 'renewal' ? { type, from, call, lease: BigInt.asIntN(64, r.u64()) } : { type: 'peer', from, call };
+  return type === 'renewal'
+    ? { type, from, call, lease: BigInt.asIntN(64, r.u64()) }
+    : { type: 'peer', from, call };
 }

@@ -3,7 +3,16 @@
  * before it was asked; those that come meanwhile wait for the next. Plain data. reads.ts drives it.
  */
 
-import { eventIdFromNumber, leaseId, logIndex, simTime, type EventId, type LeaseId, type LogIndex, type SimTime } from '#base/brand.ts';
+import {
+  eventIdFromNumber,
+  leaseId,
+  logIndex,
+  simTime,
+  type EventId,
+  type LeaseId,
+  type LogIndex,
+  type SimTime,
+} from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
@@ -108,13 +117,16 @@ export class ReadLoop {
   drop(call: CallId): void {
     const isOther = (read: PendingRead): boolean => !isOf(read, call);
     this.next = this.next.filter(isOther);
-    if (this.phase.type !== 'idle') this.phase = { ...this.phase, batch: this.phase.batch.filter(isOther) };
+    if (this.phase.type !== 'idle')
+      this.phase = { ...this.phase, batch: this.phase.batch.filter(isOther) };
   }
 
   /** Whether a call renews a lease, and waits for it to be confirmed that this member leads. */
   isRenewing(call: CallId): boolean {
     const isRenewal = (read: PendingRead): boolean => read.type === 'renew' && isOf(read, call);
-    return this.next.some(isRenewal) || (this.phase.type !== 'idle' && this.phase.batch.some(isRenewal));
+    return (
+      this.next.some(isRenewal) || (this.phase.type !== 'idle' && this.phase.batch.some(isRenewal))
+    );
   }
 
   save(w: Writer): void {
@@ -137,8 +149,22 @@ export class ReadLoop {
     if (type === 0) return loop;
     const requestId = r.u64();
     const batch = readList(r, readRead);
-    if (type === 1) loop.phase = { type: 'asking', requestId, batch, retryAt: simTime(r.varint()), deadline: simTime(r.varint()) };
-    else loop.phase = { type: 'applying', requestId, batch, index: logIndex(r.varint()), event: eventIdFromNumber(r.varint()) };
+    if (type === 1)
+      loop.phase = {
+        type: 'asking',
+        requestId,
+        batch,
+        retryAt: simTime(r.varint()),
+        deadline: simTime(r.varint()),
+      };
+    else
+      loop.phase = {
+        type: 'applying',
+        requestId,
+        batch,
+        index: logIndex(r.varint()),
+        event: eventIdFromNumber(r.varint()),
+      };
     return loop;
   }
 }

@@ -22,7 +22,10 @@ export class RequestIds {
 
   /** @param unixMillis the time of day at which the member starts */
   static create(member: bigint, unixMillis: number): RequestIds {
-    return new RequestIds((member & 0xffffn) << SUFFIX_BITS, (BigInt(Math.floor(unixMillis)) & MILLIS_MASK) << 8n);
+    return new RequestIds(
+      (member & 0xffffn) << SUFFIX_BITS,
+      (BigInt(Math.floor(unixMillis)) & MILLIS_MASK) << 8n,
+    );
   }
 
   /** Continues from {@link save}. */

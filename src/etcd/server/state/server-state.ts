@@ -5,7 +5,12 @@
 
 import type { AutoCompactor } from '#etcd/server/state/compactor.ts';
 import type { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
-import type { ApplyJob, ForwardedCall, LeaderTransfer, LeaseWait } from '#etcd/server/state/waits.ts';
+import type {
+  ApplyJob,
+  ForwardedCall,
+  LeaderTransfer,
+  LeaseWait,
+} from '#etcd/server/state/waits.ts';
 import type { EventId, LogIndex, NodeId, SimTime, Term } from '#base/brand.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
@@ -16,7 +21,14 @@ import type { Wal } from '#etcd/wal/wal.ts';
 import type { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import type { CorruptionChecks } from '#etcd/server/state/corruption.ts';
 import type { Calls } from '#etcd/server/state/calls.ts';
-import type { DatabaseFacts, CallId, Halt, InboxItem, MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
+import type {
+  DatabaseFacts,
+  CallId,
+  Halt,
+  InboxItem,
+  MemberConfig,
+  StartInfo,
+} from '#etcd/server/contract/step.ts';
 import type { ClusterId } from '#etcd/server/contract/ids.ts';
 import type { Alarms } from '#etcd/server/state/alarms.ts';
 import type { AuthStore } from '#etcd/auth/auth-store.ts';
@@ -268,10 +280,12 @@ export const coreOf = (server: ServerState): RaftState => server.raft.core;
 export const isLeader = (server: ServerState): boolean => coreOf(server).role.type === 'leader';
 
 /** µs: five seconds for disks and networks, and two elections (etcd's ReqTimeout). */
-export const requestTimeoutMicros = (server: ServerState): number => 5_000_000 + 2 * server.config.electionMicros;
+export const requestTimeoutMicros = (server: ServerState): number =>
+  5_000_000 + 2 * server.config.electionMicros;
 
 /** The modelled server version. */
-export const serverVersion = (server: Pick<ServerState, 'config'>): string => versionRules(server.config).serverVersion;
+export const serverVersion = (server: Pick<ServerState, 'config'>): string =>
+  versionRules(server.config).serverVersion;
 
 /** What a database that does not say its version is read as. */
 export const OLDEST_STORAGE = '3.5.0';
@@ -287,12 +301,17 @@ export function storageVersion(server: ServerState): string | undefined {
 }
 
 /** The cluster version that a leader sets. */
-export const clusterVersion = (server: ServerState): string => versionRules(server.config).clusterVersion;
+export const clusterVersion = (server: ServerState): string =>
+  versionRules(server.config).clusterVersion;
 
 /** What a member of 3.6 found in its database at its start, if the entry at `index` had been applied to that. */
 export function knownDatabase(
   { config, info: { database } }: Pick<ServerState, 'config' | 'info'>,
   index: number,
 ): DatabaseFacts | undefined {
-  return versionRules(config).startsFromDatabase && database !== undefined && index <= database.applied ? database : undefined;
+  return versionRules(config).startsFromDatabase &&
+    database !== undefined &&
+    index <= database.applied
+    ? database
+    : undefined;
 }

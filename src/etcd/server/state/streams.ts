@@ -52,7 +52,11 @@ export class WatchStreams {
   save(w: Writer): void {
     w.varint(this.#byCall.size);
     for (const { call, stream, progress, progressAt, fragments } of this.#byCall.values()) {
-      w.varint(call.client).varint(call.call).varint(stream).varint(progressAt).varint(progress.size);
+      w.varint(call.client)
+        .varint(call.call)
+        .varint(stream)
+        .varint(progressAt)
+        .varint(progress.size);
       for (const [id, isQuiet] of progress) w.f64(id).bool(isQuiet);
       w.varint(fragments.size);
       for (const id of fragments) w.f64(id);
@@ -102,13 +106,19 @@ export class SnapshotStreams {
 
   save(w: Writer): void {
     w.varint(this.#sending.size);
-    for (const { call, file, sent } of this.#sending.values()) w.varint(call.client).varint(call.call).bytes(file).varint(sent);
+    for (const { call, file, sent } of this.#sending.values())
+      w.varint(call.client).varint(call.call).bytes(file).varint(sent);
   }
 
   /** @throws DecodeError */
   static restore(r: Reader): SnapshotStreams {
     const streams = new SnapshotStreams();
-    for (let n = r.varint(); n > 0; n--) streams.add({ call: { client: r.varint(), call: r.varint() }, file: r.copy(), sent: r.varint() });
+    for (let n = r.varint(); n > 0; n--)
+      streams.add({
+        call: { client: r.varint(), call: r.varint() },
+        file: r.copy(),
+        sent: r.varint(),
+      });
     return streams;
   }
 }

@@ -18,7 +18,12 @@ export type V2Call =
   /** A change of the membership. `memberId` is the one that the path names. */
   | { readonly type: 'members'; readonly method: string; readonly memberId: bigint }
   /** A request on users and roles, with what the store answered so far. */
-  | { readonly type: 'auth'; readonly request: AuthRequest; readonly ensured: boolean; readonly results: readonly V2Result[] };
+  | {
+      readonly type: 'auth';
+      readonly request: AuthRequest;
+      readonly ensured: boolean;
+      readonly results: readonly V2Result[];
+    };
 
 /** A request to `/v2/auth`, as it came. */
 export interface AuthRequest {
@@ -66,7 +71,11 @@ export class V2Calls {
   static restore(r: Reader): V2Calls {
     const calls = new V2Calls();
     calls.hasAuthDirectories = r.bool();
-    const rows = decodePlain(r.copy()) as unknown as readonly { key: string; call: V2Call; id: CallId | undefined }[]; // what save wrote
+    const rows = decodePlain(r.copy()) as unknown as readonly {
+      key: string;
+      call: V2Call;
+      id: CallId | undefined;
+    }[]; // what save wrote
     for (const { key, call, id } of rows) {
       calls.#open.set(key, call);
       if (id !== undefined) calls.#watches.set(key, id);

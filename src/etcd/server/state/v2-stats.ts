@@ -56,10 +56,18 @@ class Traffic {
 
   rates(now: SimTime): Rates {
     const [first, last] = [this.queue[0], this.queue.at(-1)];
-    if (first === undefined || last === undefined || now - last.at > SILENCE_MICROS || last.at === first.at)
+    if (
+      first === undefined ||
+      last === undefined ||
+      now - last.at > SILENCE_MICROS ||
+      last.at === first.at
+    )
       return { packages: 0, bandwidth: 0 };
     const seconds = (last.at - first.at) / MICROS_PER_SECOND;
-    return { packages: this.queue.length / seconds, bandwidth: this.queue.reduce((sum, { bytes }) => sum + bytes, 0) / seconds };
+    return {
+      packages: this.queue.length / seconds,
+      bandwidth: this.queue.reduce((sum, { bytes }) => sum + bytes, 0) / seconds,
+    };
   }
 }
 
@@ -134,7 +142,8 @@ export class PeerStats {
   }
 
   save(w: Writer): void {
-    for (const { at, wallOffset } of [this.startedAt, this.leaderSince]) w.varint(at).f64(wallOffset);
+    for (const { at, wallOffset } of [this.startedAt, this.leaderSince])
+      w.varint(at).f64(wallOffset);
     for (const traffic of [this.received, this.sent]) {
       w.varint(traffic.count);
       writeList(w, traffic.queue, (out, { at, bytes }) => out.varint(at).varint(bytes));
@@ -153,11 +162,20 @@ export class PeerStats {
     stats.leaderSince = readMoment();
     for (const traffic of [stats.received, stats.sent]) {
       traffic.count = r.varint();
-      traffic.queue = readList(r, (inner) => ({ at: simTime(inner.varint()), bytes: inner.varint() }));
+      traffic.queue = readList(r, (inner) => ({
+        at: simTime(inner.varint()),
+        bytes: inner.varint(),
+      }));
     }
     for (let n = r.varint(); n > 0; n--) {
       const id = nodeId(r.u64());
-      const [current, average, averageSquare, minimum, maximum] = [r.f64(), r.f64(), r.f64(), r.f64(), r.f64()];
+      const [current, average, averageSquare, minimum, maximum] = [
+        r.f64(),
+        r.f64(),
+        r.f64(),
+        r.f64(),
+        r.f64(),
+      ];
       stats.#followers.set(id, {
         current,
         average,

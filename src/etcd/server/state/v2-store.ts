@@ -25,7 +25,8 @@ const RAFT_ATTRIBUTES = 'raftAttributes';
 /** The store of a member that has applied nothing. */
 export const freshV2Store = (): V2Store => new V2Store(NAMESPACES);
 
-const lookUp = (store: V2Store, path: string): V2Result => store.get(path, { recursive: true, sorted: true }, 0n);
+const lookUp = (store: V2Store, path: string): V2Result =>
+  store.get(path, { recursive: true, sorted: true }, 0n);
 
 /**
  * etcd reads the members, and if there are any those that were removed, before each change of the membership: its
@@ -54,11 +55,21 @@ const raftAttributes = ({ peerUrls, isLearner }: ClusterMember): string =>
 
 /** A member is added. */
 export const keepAdded = (server: ServerState, member: ClusterMember): V2Result =>
-  server.machine.v2.create(`${pathOfMember(member)}/${RAFT_ATTRIBUTES}`, false, file(raftAttributes(member)), wallNanos(server));
+  server.machine.v2.create(
+    `${pathOfMember(member)}/${RAFT_ATTRIBUTES}`,
+    false,
+    file(raftAttributes(member)),
+    wallNanos(server),
+  );
 
 /** A member's peer URLs, or whether it votes, changed. */
 export const keepChanged = (server: ServerState, member: ClusterMember): V2Result =>
-  server.machine.v2.update(`${pathOfMember(member)}/${RAFT_ATTRIBUTES}`, raftAttributes(member), FOREVER, wallNanos(server));
+  server.machine.v2.update(
+    `${pathOfMember(member)}/${RAFT_ATTRIBUTES}`,
+    raftAttributes(member),
+    FOREVER,
+    wallNanos(server),
+  );
 
 /** A member is removed. */
 export function keepRemoved(server: ServerState, id: bigint): void {

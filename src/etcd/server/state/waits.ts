@@ -31,7 +31,13 @@ export type LeaseQuestion =
 /** What the leader knows of a lease. */
 export type LeaseFact =
   | { readonly type: 'renewed'; readonly id: bigint; readonly ttl: bigint }
-  | { readonly type: 'remaining'; readonly id: bigint; readonly ttl: bigint; readonly granted: bigint; readonly keys: readonly Bytes[] };
+  | {
+      readonly type: 'remaining';
+      readonly id: bigint;
+      readonly ttl: bigint;
+      readonly granted: bigint;
+      readonly keys: readonly Bytes[];
+    };
 
 /** Who asks: a member, for a call of a client of its own. */
 export interface Asker {

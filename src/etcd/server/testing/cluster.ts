@@ -119,12 +119,24 @@ export class TestCluster {
     }));
     const single =
       nodes === 1
-        ? { initialClusterToken: 'etcd-cluster', initialCluster: [{ name: 'default', peerUrls: ['http://localhost:2380'] }] }
+        ? {
+            initialClusterToken: 'etcd-cluster',
+            initialCluster: [{ name: 'default', peerUrls: ['http://localhost:2380'] }],
+          }
         : {};
     const shared = { ...DEFAULTS, initialCluster, ...single, ...config };
     for (const [i, { name, peerUrls }] of shared.initialCluster.entries()) {
-      const clientUrls = [nodes === 1 ? 'http://localhost:2379' : `http://127.0.0.1:${2379 + 100 * i}`];
-      const own = { ...shared, name, peerUrls, listenPeerUrls: peerUrls, clientUrls, listenClientUrls: clientUrls };
+      const clientUrls = [
+        nodes === 1 ? 'http://localhost:2379' : `http://127.0.0.1:${2379 + 100 * i}`,
+      ];
+      const own = {
+        ...shared,
+        name,
+        peerUrls,
+        listenPeerUrls: peerUrls,
+        clientUrls,
+        listenClientUrls: clientUrls,
+      };
       const id = memberIdOf(peerUrls, shared.initialClusterToken);
       this.slots.push({
         config: own,
@@ -199,13 +211,21 @@ export class TestCluster {
 
   get leader(): number {
     const leads = this.slots.flatMap((slot, i) =>
-      slot.member !== undefined && slot.status?.role === 'leader' ? [{ i, term: slot.status.term }] : [],
+      slot.member !== undefined && slot.status?.role === 'leader'
+        ? [{ i, term: slot.status.term }]
+        : [],
     );
     return leads.sort((a, b) => b.term - a.term)[0]?.i ?? -1;
   }
 
   #post(slot: number, at: number, item: InboxItem): void {
-    this.#events.push({ at, seq: this.#seq++, slot, item, incarnation: this.#slot(slot).incarnation });
+    this.#events.push({
+      at,
+      seq: this.#seq++,
+      slot,
+      item,
+      incarnation: this.#slot(slot).incarnation,
+    });
   }
 
   #take(i: number, output: StepOutput): void {
@@ -218,11 +238,19 @@ export class TestCluster {
       const target = this.slots.findIndex((other) => other.id === to);
       if (target < 0 || this.isCut(i, target)) continue;
       if (this.#slot(target).member === undefined)
-        this.#post(i, this.now + this.#latency, { type: 'unreachable', peer: nodeId(to), cause: NO_EVENT });
+        this.#post(i, this.now + this.#latency, {
+          type: 'unreachable',
+          peer: nodeId(to),
+          cause: NO_EVENT,
+        });
       else this.#post(target, this.now + this.#latency, { type: 'peer', message, cause: NO_EVENT });
     }
     for (const { op, target } of output.saves)
-      this.#post(i, this.now + (target === 'backend' ? slot.backendMicros : slot.saveMicros), { type: 'saved', op, cause: NO_EVENT });
+      this.#post(i, this.now + (target === 'backend' ? slot.backendMicros : slot.saveMicros), {
+        type: 'saved',
+        op,
+        cause: NO_EVENT,
+      });
     for (const reply of output.replies) {
       const record = this.calls.get(`${reply.id.client}/${reply.id.call}`);
       if (record === undefined) continue;
@@ -231,7 +259,8 @@ export class TestCluster {
         record.untaken += reply.body.length;
       }
       this.#ack(i, reply.id, record);
-      if (reply.type === 'http-head') record.head = { status: reply.status, headers: reply.headers };
+      if (reply.type === 'http-head')
+        record.head = { status: reply.status, headers: reply.headers };
       if (reply.type === 'http-body' && reply.last) {
         record.end = { code: 0, message: '' };
         record.endedAt = this.now;
@@ -253,11 +282,16 @@ export class TestCluster {
     const times = [...this.#events.map((e) => e.at), ...this.slots.flatMap((s) => s.wakeAt ?? [])];
     if (times.length === 0) return;
     this.now = Math.max(this.now, Math.min(...times));
-    const due = this.#events.filter((e) => e.at <= this.now).sort((a, b) => a.at - b.at || a.seq - b.seq);
+    const due = this.#events
+      .filter((e) => e.at <= this.now)
+      .sort((a, b) => a.at - b.at || a.seq - b.seq);
     this.#events = this.#events.filter((e) => e.at > this.now);
     for (const [i, slot] of this.slots.entries()) {
-      const items = due.filter((e) => e.slot === i && e.incarnation === slot.incarnation).map((e) => e.item);
-      if (slot.wakeAt !== undefined && slot.wakeAt <= this.now) items.unshift({ type: 'wake', cause: NO_EVENT });
+      const items = due
+        .filter((e) => e.slot === i && e.incarnation === slot.incarnation)
+        .map((e) => e.item);
+      if (slot.wakeAt !== undefined && slot.wakeAt <= this.now)
+        items.unshift({ type: 'wake', cause: NO_EVENT });
       if (slot.member === undefined || items.length === 0) continue;
       this.#take(i, slot.member.step({ now: simTime(this.now), items }));
     }
@@ -266,7 +300,11 @@ export class TestCluster {
   run(micros: number): void {
     const end = this.now + micros;
     for (;;) {
-      const next = Math.min(...this.#events.map((e) => e.at), ...this.slots.flatMap((s) => s.wakeAt ?? []), Infinity);
+      const next = Math.min(
+        ...this.#events.map((e) => e.at),
+        ...this.slots.flatMap((s) => s.wakeAt ?? []),
+        Infinity,
+      );
       if (next > end) break;
       this.instant();
     }
@@ -292,7 +330,12 @@ export class TestCluster {
 
   #ack(i: number, id: CallId, record: CallRecord): void {
     if (!this.isReading || record.untaken < 16_384) return;
-    this.#post(i, this.now + this.#latency, { type: 'call-read', id, bytes: record.untaken, cause: NO_EVENT });
+    this.#post(i, this.now + this.#latency, {
+      type: 'call-read',
+      id,
+      bytes: record.untaken,
+      cause: NO_EVENT,
+    });
     record.untaken = 0;
   }
 
@@ -308,12 +351,19 @@ export class TestCluster {
   /** Opens a call. */
   open<Request>(
     i: number,
-    method: Method<Request, unknown> | { readonly path: string; readonly request: Method<Request>['request'] },
+    method:
+      | Method<Request, unknown>
+      | { readonly path: string; readonly request: Method<Request>['request'] },
     request: Request,
     { requireLeader = false, token = '' } = {},
   ): CallId {
     const id = { client: 1000, call: this.#nextCall++ };
-    this.calls.set(`${id.client}/${id.call}`, { messages: [], end: undefined, endedAt: 0, untaken: 0 });
+    this.calls.set(`${id.client}/${id.call}`, {
+      messages: [],
+      end: undefined,
+      endedAt: 0,
+      untaken: 0,
+    });
     this.#post(i, this.now, {
       type: 'call',
       id,
@@ -327,10 +377,29 @@ export class TestCluster {
   }
 
   /** Sends an HTTP request. */
-  http(i: number, method: string, target: string, body = '', headers: readonly (readonly [string, string])[] = []): CallId {
+  http(
+    i: number,
+    method: string,
+    target: string,
+    body = '',
+    headers: readonly (readonly [string, string])[] = [],
+  ): CallId {
     const id = { client: 1000, call: this.#nextCall++ };
-    this.calls.set(`${id.client}/${id.call}`, { messages: [], end: undefined, endedAt: 0, untaken: 0 });
-    this.#post(i, this.now, { type: 'http', id, method, target, headers, body: utf8(body), cause: NO_EVENT });
+    this.calls.set(`${id.client}/${id.call}`, {
+      messages: [],
+      end: undefined,
+      endedAt: 0,
+      untaken: 0,
+    });
+    this.#post(i, this.now, {
+      type: 'http',
+      id,
+      method,
+      target,
+      headers,
+      body: utf8(body),
+      cause: NO_EVENT,
+    });
     return id;
   }
 

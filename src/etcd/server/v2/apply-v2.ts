@@ -40,13 +40,18 @@ export function applyV2(server: ServerState, r: Request): V2Applied {
     const attributes = parseAttributes(r);
     if (attributes !== undefined) {
       server.machine.cluster.publish(nodeId(attributes.id), attributes.name, attributes.clientUrls);
-      if (server.machine.cluster.get(nodeId(attributes.id)) !== undefined) keepSet(server, path, textOfBytes(r.Val));
+      if (server.machine.cluster.get(nodeId(attributes.id)) !== undefined)
+        keepSet(server, path, textOfBytes(r.Val));
       return { what: 'publish', key: undefined, result: undefined };
     }
   }
   if (!versionRules(server.config).hasV2) {
     const event = server.out.log('disallowed-v2-entry', { method: r.Method });
-    server.halt = { type: 'start', message: 'detected disallowed v2 WAL for stage --v2-deprecation=write-only', event };
+    server.halt = {
+      type: 'start',
+      message: 'detected disallowed v2 WAL for stage --v2-deprecation=write-only',
+      event,
+    };
     return { what: 'v2', key: undefined, result: undefined };
   }
   const result = changeStore(server, r, path);
@@ -55,7 +60,8 @@ export function applyV2(server: ServerState, r: Request): V2Applied {
   return { what: `v2 ${r.Method.toLowerCase()}`, key, result };
 }
 
-const isPlainSet = (r: Request): boolean => r.PrevExist === undefined && r.PrevIndex === 0n && r.PrevValue.length === 0;
+const isPlainSet = (r: Request): boolean =>
+  r.PrevExist === undefined && r.PrevIndex === 0n && r.PrevValue.length === 0;
 
 /** @returns undefined for a request that answers nothing */
 function changeStore(server: ServerState, r: Request, path: string): V2Result | undefined {
@@ -69,12 +75,22 @@ function changeStore(server: ServerState, r: Request, path: string): V2Result | 
     case 'POST':
       return v2.create(path, true, { dir: r.Dir, value, lifetime }, now);
     case 'PUT':
-      if (r.PrevExist === false) return v2.create(path, false, { dir: r.Dir, value, lifetime }, now);
+      if (r.PrevExist === false)
+        return v2.create(path, false, { dir: r.Dir, value, lifetime }, now);
       if (compares) return v2.compareAndSwap(path, expected, { value, lifetime }, now);
-      if (r.PrevExist === true) return v2.update(path, value, lifetime, now, versionRules(server.config).updatesDirectories);
+      if (r.PrevExist === true)
+        return v2.update(
+          path,
+          value,
+          lifetime,
+          now,
+          versionRules(server.config).updatesDirectories,
+        );
       return v2.set(path, { dir: r.Dir, value, lifetime }, now);
     case 'DELETE':
-      return compares ? v2.compareAndDelete(path, expected, now) : v2.delete(path, { dir: r.Dir, recursive: r.Recursive }, now);
+      return compares
+        ? v2.compareAndDelete(path, expected, now)
+        : v2.delete(path, { dir: r.Dir, recursive: r.Recursive }, now);
     case 'QGET':
       return v2.get(path, { recursive: r.Recursive, sorted: r.Sorted }, now);
     case 'SYNC':
@@ -89,12 +105,20 @@ function changeStore(server: ServerState, r: Request, path: string): V2Result | 
 export function armSync(server: ServerState): void {
   const { loop, info, out } = server;
   if (!isLeader(server) || server.machine.v2.expiring.size === 0) loop.syncAt = simTime(0);
-  else if (loop.syncAt === 0) loop.syncAt = simTime(info.now + (Math.floor((out.now - info.now) / SYNC_MICROS) + 1) * SYNC_MICROS);
+  else if (loop.syncAt === 0)
+    loop.syncAt = simTime(
+      info.now + (Math.floor((out.now - info.now) / SYNC_MICROS) + 1) * SYNC_MICROS,
+    );
 }
 
 /** The ticker's tick: every member removes, at this entry, what has expired by the leader's clock. */
 export function onSyncTimer(server: ServerState, cause: EventId): void {
   if (server.loop.syncAt === 0 || server.out.now < server.loop.syncAt) return;
   server.loop.syncAt = simTime(0);
-  proposeV2(server, { type: 'nobody' }, { Method: 'SYNC', path: '', Time: wallNanos(server) }, cause);
+  proposeV2(
+    server,
+    { type: 'nobody' },
+    { Method: 'SYNC', path: '', Time: wallNanos(server) },
+    cause,
+  );
 }

@@ -9,12 +9,20 @@ import { fromUtf8 } from '#base/bytes.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { covers, GUEST_NAME, ROOT_NAME, type V2User } from '#etcd/server/v2/auth-model.ts';
-import { getRole, getUser, isEnabled, type Asking, type StoreAsk } from '#etcd/server/v2/auth-store.ts';
+import {
+  getRole,
+  getUser,
+  isEnabled,
+  type Asking,
+  type StoreAsk,
+} from '#etcd/server/v2/auth-store.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 
 /** A read of the member's own store. */
-export const askHere = (server: ServerState, { path }: Extract<StoreAsk, { type: 'get' }>): V2Result =>
-  server.machine.v2.get(path, { recursive: false, sorted: false }, wallNanos(server));
+export const askHere = (
+  server: ServerState,
+  { path }: Extract<StoreAsk, { type: 'get' }>,
+): V2Result => server.machine.v2.get(path, { recursive: false, sorted: false }, wallNanos(server));
 
 /** Runs questions that need only what this member has. */
 function runHere<T>(server: ServerState, asking: Asking<T>, fallback: T): T {
@@ -35,7 +43,9 @@ function* userOf(authorization: string): Asking<V2User | undefined> {
   if (text === undefined || cut < 0) return undefined;
   const name = text.slice(0, cut);
   const user = yield* getUser(name);
-  return user.ok && user.value.password === passwordHash(name, text.slice(cut + 1)) ? user.value : undefined;
+  return user.ok && user.value.password === passwordHash(name, text.slice(cut + 1))
+    ? user.value
+    : undefined;
 }
 
 /** Whether a request comes from root, or nobody asks. */
@@ -68,7 +78,9 @@ function* mayUse({ authorization, method, key, recursive }: KeyUse): Asking<bool
 }
 
 /** Whether a request may change the cluster. */
-export const mayAdminister = (server: ServerState, authorization: string): boolean => runHere(server, isRoot(authorization), false);
+export const mayAdminister = (server: ServerState, authorization: string): boolean =>
+  runHere(server, isRoot(authorization), false);
 
 /** Whether a request may use a key. */
-export const mayUseKey = (server: ServerState, use: KeyUse): boolean => runHere(server, mayUse(use), false);
+export const mayUseKey = (server: ServerState, use: KeyUse): boolean =>
+  runHere(server, mayUse(use), false);

@@ -32,9 +32,15 @@ export const ROOT_NAME = 'root';
 export const GUEST_NAME = 'guest';
 const ALL: KeyPatterns = { read: ['/*'], write: ['/*'] };
 /** Roles that nobody made: root, always; guest, when auth is enabled without one. */
-export const roleOfAll = (role: string): V2Role => ({ role, permissions: ALL, grant: undefined, revoke: undefined });
+export const roleOfAll = (role: string): V2Role => ({
+  role,
+  permissions: ALL,
+  grant: undefined,
+  revoke: undefined,
+});
 
-const listJson = (list: readonly string[] | undefined): string => (list === undefined ? 'null' : `[${list.map(goTextJson).join(',')}]`);
+const listJson = (list: readonly string[] | undefined): string =>
+  list === undefined ? 'null' : `[${list.map(goTextJson).join(',')}]`;
 
 export const roleJson = ({ role, permissions: { read, write } }: V2Role): string =>
   `{"role":${goTextJson(role)},"permissions":{"kv":{"read":${listJson(read)},"write":${listJson(write)}}}}`;
@@ -104,20 +110,34 @@ export const parseUser = (text: string): V2User | undefined =>
     revoke: textsAt(node, 'revoke') ?? [],
   }));
 
-export const isEmpty = (patterns: KeyPatterns | undefined): boolean => (patterns?.read ?? []).length + (patterns?.write ?? []).length === 0;
+export const isEmpty = (patterns: KeyPatterns | undefined): boolean =>
+  (patterns?.read ?? []).length + (patterns?.write ?? []).length === 0;
 
 /** Whether a role covers a key, or with `recursive` all keys below it. */
-export function covers({ role, permissions }: V2Role, key: string, writes: boolean, recursive: boolean): boolean {
+export function covers(
+  { role, permissions }: V2Role,
+  key: string,
+  writes: boolean,
+  recursive: boolean,
+): boolean {
   if (role === ROOT_NAME) return true;
   const patterns = (writes ? permissions.write : permissions.read) ?? [];
-  return patterns.some((pattern) => (pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : !recursive && key === pattern));
+  return patterns.some((pattern) =>
+    pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : !recursive && key === pattern,
+  );
 }
 
 /** A list after a grant and a revocation, or the one that was already granted. */
-type Changed = { readonly ok: true; readonly list: readonly string[] } | { readonly ok: false; readonly duplicate: string };
+type Changed =
+  | { readonly ok: true; readonly list: readonly string[] }
+  | { readonly ok: false; readonly duplicate: string };
 
 /** What is granted must be new; what is revoked may be missing. */
-export function changeList(list: readonly string[], grant: readonly string[], revoke: readonly string[]): Changed {
+export function changeList(
+  list: readonly string[],
+  grant: readonly string[],
+  revoke: readonly string[],
+): Changed {
   const items = new Set(list);
   for (const item of grant) {
     if (items.has(item)) return { ok: false, duplicate: item };

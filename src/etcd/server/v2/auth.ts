@@ -9,10 +9,21 @@ import { type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { cleanKey } from '#etcd/v2store/key-path.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import { headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import {
+  headerOf,
+  isRefused,
+  type ParsedHttpRequest,
+} from '#etcd/server/responses/http-request.ts';
 import { sendWhole } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { clusterHeader, JSON_TYPE, sendKeyError, sendMessage, traceAnswer, traceRequest } from '#etcd/server/responses/v2.ts';
+import {
+  clusterHeader,
+  JSON_TYPE,
+  sendKeyError,
+  sendMessage,
+  traceAnswer,
+  traceRequest,
+} from '#etcd/server/responses/v2.ts';
 import { askHere, isRoot } from '#etcd/server/v2/auth-access.ts';
 import { isEmpty, parseRole, parseUser, roleJson, userJson } from '#etcd/server/v2/auth-model.ts';
 import * as store from '#etcd/server/v2/auth-store.ts';
@@ -29,7 +40,11 @@ type Reply =
 const json = (body: string, status = 200): Reply => ({ type: 'json', status, body: `${body}\n` });
 const EMPTY: Reply = { type: 'json', status: 200, body: '' };
 const refused = (refusal: store.Refusal): Reply => ({ type: 'refused', refusal });
-const message = (status: number, text: string): Reply => ({ type: 'message', status, message: text });
+const message = (status: number, text: string): Reply => ({
+  type: 'message',
+  status,
+  message: text,
+});
 const BAD_JSON = message(400, 'Invalid JSON in request body.');
 
 type Route =
@@ -54,12 +69,30 @@ export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean 
   if (route === undefined) return false;
   const { item } = ask;
   if (route.type === 'invalid') sendMessage(server, item.id, 400, 'Invalid path', ask.event, []);
-  else if (!isRefused(server, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))) {
+  else if (
+    !isRefused(server, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))
+  ) {
     const event = traceRequest(server, ask, '/v2/auth', '');
-    const request = { method: item.method, path: ask.path, authorization: headerOf(item, 'authorization'), body: item.body };
-    const call: OpenCall = { id: item.id, method: '/v2/auth', token: '', event, http: { kind: 'v2', started: false } };
+    const request = {
+      method: item.method,
+      path: ask.path,
+      authorization: headerOf(item, 'authorization'),
+      body: item.body,
+    };
+    const call: OpenCall = {
+      id: item.id,
+      method: '/v2/auth',
+      token: '',
+      event,
+      http: { kind: 'v2', started: false },
+    };
     server.calls.open(call);
-    continueAuth(server, call, { type: 'auth', request, ensured: server.v2.hasAuthDirectories, results: [] }, event);
+    continueAuth(
+      server,
+      call,
+      { type: 'auth', request, ensured: server.v2.hasAuthDirectories, results: [] },
+      event,
+    );
   }
   return true;
 }
@@ -67,7 +100,12 @@ export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean 
 type AuthCall = Extract<V2Call, { type: 'auth' }>;
 
 /** Goes on as far as the answers lead. */
-export function continueAuth(server: ServerState, call: OpenCall, state: AuthCall, cause: EventId): void {
+export function continueAuth(
+  server: ServerState,
+  call: OpenCall,
+  state: AuthCall,
+  cause: EventId,
+): void {
   const run = handle(state.request, state.ensured);
   const results = [...state.results];
   let step = run.next();
@@ -79,7 +117,12 @@ export function continueAuth(server: ServerState, call: OpenCall, state: AuthCal
       return;
     }
     if (known === undefined && step.value.type === 'get' && step.value.quorum) {
-      proposeV2(server, { type: 'call', call: call.id }, { Method: 'QGET', path: step.value.path }, cause);
+      proposeV2(
+        server,
+        { type: 'call', call: call.id },
+        { Method: 'QGET', path: step.value.path },
+        cause,
+      );
       server.v2.set(call.id, { ...state, results });
       return;
     }
@@ -87,7 +130,8 @@ export function continueAuth(server: ServerState, call: OpenCall, state: AuthCal
     if (result === undefined) return;
     results[i] = result;
     // The last of etcd's directories is made, or was there: it will not look again.
-    if (step.value.type === 'put' && !step.value.prevExist && step.value.path.endsWith('/enabled')) server.v2.hasAuthDirectories = true;
+    if (step.value.type === 'put' && !step.value.prevExist && step.value.path.endsWith('/enabled'))
+      server.v2.hasAuthDirectories = true;
     step = run.next(result);
   }
   server.v2.take(call.id);
@@ -95,9 +139,17 @@ export function continueAuth(server: ServerState, call: OpenCall, state: AuthCal
   send(server, call, step.value, cause);
 }
 
-function propose(server: ServerState, call: OpenCall, ask: Exclude<store.StoreAsk, { type: 'get' }>, cause: EventId): void {
+function propose(
+  server: ServerState,
+  call: OpenCall,
+  ask: Exclude<store.StoreAsk, { type: 'get' }>,
+  cause: EventId,
+): void {
   const { path } = ask;
-  const fields = ask.type === 'put' ? { Method: 'PUT', value: ask.value, Dir: ask.dir, PrevExist: ask.prevExist } : { Method: 'DELETE' };
+  const fields =
+    ask.type === 'put'
+      ? { Method: 'PUT', value: ask.value, Dir: ask.dir, PrevExist: ask.prevExist }
+      : { Method: 'DELETE' };
   proposeV2(server, { type: 'call', call: call.id }, { ...fields, path }, cause);
 }
 
@@ -116,7 +168,8 @@ function send(server: ServerState, { id }: OpenCall, reply: Reply, cause: EventI
     case 'no-auth':
       return sendMessage(server, id, 401, 'Insufficient credentials', cause, []);
     case 'refused':
-      if ('error' in reply.refusal) return sendKeyError(server, id, reply.refusal.error, false, cause);
+      if ('error' in reply.refusal)
+        return sendKeyError(server, id, reply.refusal.error, false, cause);
       return sendMessage(server, id, reply.refusal.status, reply.refusal.message, cause);
   }
 }
@@ -131,7 +184,11 @@ function* handle(request: AuthRequest, ensured: boolean): store.Asking<Reply> {
     case 'list':
       return yield* route.kind === 'users' ? listUsers() : listRoles();
     case 'one':
-      return yield* (route.kind === 'users' ? handleUser : handleRole)(request, route.name, ensured);
+      return yield* (route.kind === 'users' ? handleUser : handleRole)(
+        request,
+        route.name,
+        ensured,
+      );
     default:
       return message(400, 'Invalid path');
   }
@@ -180,7 +237,11 @@ function* listUsers(): store.Asking<Reply> {
   return json(`{"users":${users.length === 0 ? 'null' : `[${users.join(',')}]`}}`);
 }
 
-function* handleUser({ method, body }: AuthRequest, name: string, ensured: boolean): store.Asking<Reply> {
+function* handleUser(
+  { method, body }: AuthRequest,
+  name: string,
+  ensured: boolean,
+): store.Asking<Reply> {
   if (method === 'GET') {
     const user = yield* userWithRoles(name);
     return typeof user === 'string' ? json(user) : refused(user);
@@ -194,14 +255,21 @@ function* handleUser({ method, body }: AuthRequest, name: string, ensured: boole
   if (user.user !== name) return message(400, 'User JSON name does not match the name in the URL');
   const changesRoles = user.grant.length + user.revoke.length > 0;
   const hasRoles = (user.roles ?? []).length > 0;
-  if (changesRoles && hasRoles) return message(400, 'User JSON contains both roles and grant/revoke');
+  if (changesRoles && hasRoles)
+    return message(400, 'User JSON contains both roles and grant/revoke');
   const isUpdate = changesRoles || (!hasRoles && (yield* store.getUser(name, true)).ok);
-  const outcome = yield* isUpdate ? store.updateUser(user, ensured) : store.createUser(user, ensured);
+  const outcome = yield* isUpdate
+    ? store.updateUser(user, ensured)
+    : store.createUser(user, ensured);
   if (!outcome.ok) return refused(outcome);
   return json(userJson({ ...outcome.value, password: '' }), isUpdate || hasRoles ? 200 : 201);
 }
 
-function* handleRole({ method, body }: AuthRequest, name: string, ensured: boolean): store.Asking<Reply> {
+function* handleRole(
+  { method, body }: AuthRequest,
+  name: string,
+  ensured: boolean,
+): store.Asking<Reply> {
   if (method === 'GET') {
     const role = yield* store.getRole(name);
     return role.ok ? json(roleJson(role.value)) : refused(role);
@@ -214,7 +282,10 @@ function* handleRole({ method, body }: AuthRequest, name: string, ensured: boole
   if (role === undefined) return BAD_JSON;
   if (role.role !== name) return message(400, 'Role JSON name does not match the name in the URL');
   const isUpdate = !isEmpty(role.grant) || !isEmpty(role.revoke);
-  if (isUpdate && !isEmpty(role.permissions)) return message(400, 'Role JSON contains both permissions and grant/revoke');
-  const outcome = yield* isUpdate ? store.updateRole(role, ensured) : store.createRole(role, ensured);
+  if (isUpdate && !isEmpty(role.permissions))
+    return message(400, 'Role JSON contains both permissions and grant/revoke');
+  const outcome = yield* isUpdate
+    ? store.updateRole(role, ensured)
+    : store.createRole(role, ensured);
   return outcome.ok ? json(roleJson(outcome.value), isUpdate ? 200 : 201) : refused(outcome);
 }

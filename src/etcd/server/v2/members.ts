@@ -11,7 +11,12 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { parseUrls } from '#base/text/member-urls.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { CLUSTER_HANDLERS } from '#etcd/server/cluster/member-changes.ts';
-import { framingOf, headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import {
+  framingOf,
+  headerOf,
+  isRefused,
+  type ParsedHttpRequest,
+} from '#etcd/server/responses/http-request.ts';
 import { sendPlainError, sendWhole } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
@@ -36,18 +41,28 @@ export function serveMembers(server: ServerState, ask: ParsedHttpRequest): void 
 function read(server: ServerState, ask: ParsedHttpRequest, rest: string): void {
   const members = server.machine.cluster.list().map(toMemberMessage);
   const ok = (body: string): void =>
-    sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]), `${body}\n`, ask.event);
+    sendWhole(
+      server,
+      ask.item.id,
+      framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]),
+      `${body}\n`,
+      ask.event,
+    );
   if (rest === '') ok(`{"members":[${members.map(memberJson).join(',')}]}`);
   else if (rest === 'leader') {
     const { lead } = coreOf(server);
     const leader = members.find(({ ID }) => ID === lead);
-    if (lead === NO_NODE || leader === undefined) sendMessage(server, ask.item.id, 503, 'During election', ask.event);
+    if (lead === NO_NODE || leader === undefined)
+      sendMessage(server, ask.item.id, 503, 'During election', ask.event);
     else ok(memberJson(leader));
   } else sendMessage(server, ask.item.id, 404, 'Not found', ask.event);
 }
 
 /** The peer URLs of a request's body; undefined after a refusal. */
-function urlsOf(server: ServerState, { item, event }: ParsedHttpRequest): readonly string[] | undefined {
+function urlsOf(
+  server: ServerState,
+  { item, event }: ParsedHttpRequest,
+): readonly string[] | undefined {
   const type = headerOf(item, 'content-type').split(';')[0]?.trim() ?? '';
   if (type !== 'application/json') {
     sendMessage(server, item.id, 415, `Bad Content-Type ${type}, accept application/json`, event);
@@ -58,22 +73,29 @@ function urlsOf(server: ServerState, { item, event }: ParsedHttpRequest): readon
   return read.ok ? read.urls : undefined;
 }
 
-type Urls = { readonly ok: true; readonly urls: readonly string[] } | { readonly ok: false; readonly message: string };
+type Urls =
+  | { readonly ok: true; readonly urls: readonly string[] }
+  | { readonly ok: false; readonly message: string };
 
 /** Reads `{"peerURLs":[…]}`, with Go's errors. */
 function readUrls(body: Bytes): Urls {
   const scanned = scanWholeJson(fromUtf8(body));
   if (scanned.type === 'error') return { ok: false, message: scanned.message };
   const { node } = scanned;
-  const wrong = (what: string, into: string): Urls => ({ ok: false, message: `json: cannot unmarshal ${what} into Go ${into}` });
+  const wrong = (what: string, into: string): Urls => ({
+    ok: false,
+    message: `json: cannot unmarshal ${what} into Go ${into}`,
+  });
   if (node.type === 'null') return parseUrls([]);
-  if (node.type !== 'object') return wrong(node.type, 'value of type struct { PeerURLs []string "json:\\"peerURLs\\"" }');
+  if (node.type !== 'object')
+    return wrong(node.type, 'value of type struct { PeerURLs []string "json:\\"peerURLs\\"" }');
   const field = node.entries.findLast(([name]) => name.toLowerCase() === 'peerurls')?.[1];
   if (field === undefined || field.type === 'null') return parseUrls([]);
   if (field.type !== 'array') return wrong(field.type, 'struct field .peerURLs of type []string');
   const urls: string[] = [];
   for (const url of field.items) {
-    if (url.type !== 'string' && url.type !== 'null') return wrong(url.type, 'struct field .peerURLs of type string');
+    if (url.type !== 'string' && url.type !== 'null')
+      return wrong(url.type, 'struct field .peerURLs of type string');
     urls.push(url.type === 'string' ? url.text : '');
   }
   return parseUrls(urls);
@@ -86,11 +108,22 @@ const PATHS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Goes on as the v3 API's call does; its answer comes back to this file. */
-function callCluster(server: ServerState, ask: ParsedHttpRequest, memberId: bigint, body: Bytes): void {
+function callCluster(
+  server: ServerState,
+  ask: ParsedHttpRequest,
+  memberId: bigint,
+  body: Bytes,
+): void {
   const { item } = ask;
   const method = PATHS.get(item.method) ?? '';
   const event = traceRequest(server, ask, '/v2/members', memberId === 0n ? '' : formatId(memberId));
-  const call: OpenCall = { id: item.id, method, token: '', event, http: { kind: 'v2', started: false } };
+  const call: OpenCall = {
+    id: item.id,
+    method,
+    token: '',
+    event,
+    http: { kind: 'v2', started: false },
+  };
   server.calls.open(call);
   server.v2.set(item.id, { type: 'members', method: item.method, memberId });
   CLUSTER_HANDLERS.find(([path]) => path === method)?.[1](server, call, body);
@@ -98,14 +131,26 @@ function callCluster(server: ServerState, ask: ParsedHttpRequest, memberId: bigi
 
 function add(server: ServerState, ask: ParsedHttpRequest): void {
   const peerURLs = urlsOf(server, ask);
-  if (peerURLs !== undefined) callCluster(server, ask, 0n, rpc.MemberAddRequest.encode(rpc.MemberAddRequest.create({ peerURLs })).finish());
+  if (peerURLs !== undefined)
+    callCluster(
+      server,
+      ask,
+      0n,
+      rpc.MemberAddRequest.encode(rpc.MemberAddRequest.create({ peerURLs })).finish(),
+    );
 }
 
 /** DELETE and PUT of a member that the path names. */
 function change(server: ServerState, ask: ParsedHttpRequest, name: string): void {
   const { item, event } = ask;
   if (name === '') {
-    sendPlainError(server, item.id, framingOf(ask, 405, [clusterHeader(server)]), 'Method Not Allowed', event);
+    sendPlainError(
+      server,
+      item.id,
+      framingOf(ask, 405, [clusterHeader(server)]),
+      'Method Not Allowed',
+      event,
+    );
     return;
   }
   const digits = name.replace(/^0+(?=.)/, '');
@@ -115,10 +160,20 @@ function change(server: ServerState, ask: ParsedHttpRequest, name: string): void
   }
   const ID = BigInt(`0x${digits}`);
   if (item.method === 'DELETE') {
-    callCluster(server, ask, ID, rpc.MemberRemoveRequest.encode(rpc.MemberRemoveRequest.create({ ID })).finish());
+    callCluster(
+      server,
+      ask,
+      ID,
+      rpc.MemberRemoveRequest.encode(rpc.MemberRemoveRequest.create({ ID })).finish(),
+    );
     return;
   }
   const peerURLs = urlsOf(server, ask);
   if (peerURLs !== undefined)
-    callCluster(server, ask, ID, rpc.MemberUpdateRequest.encode(rpc.MemberUpdateRequest.create({ ID, peerURLs })).finish());
+    callCluster(
+      server,
+      ask,
+      ID,
+      rpc.MemberUpdateRequest.encode(rpc.MemberUpdateRequest.create({ ID, peerURLs })).finish(),
+    );
 }

@@ -1,6 +1,10 @@
 /** The paths of the v2 API (`--enable-v2`) and who serves them. */
 
-import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import {
+  framingOf,
+  isRefused,
+  type ParsedHttpRequest,
+} from '#etcd/server/responses/http-request.ts';
 import { sendWhole } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { serveAuth } from '#etcd/server/v2/auth.ts';
@@ -8,7 +12,8 @@ import { serveKeys } from '#etcd/server/v2/keys.ts';
 import { serveMembers } from '#etcd/server/v2/members.ts';
 import { serveStats } from '#etcd/server/v2/stats.ts';
 
-const isUnder = (path: string, root: string): boolean => path === root || path.startsWith(`${root}/`);
+const isUnder = (path: string, root: string): boolean =>
+  path === root || path.startsWith(`${root}/`);
 
 /** Serves a request of the v2 API. @returns false if it is none */
 export function serveV2(server: ServerState, ask: ParsedHttpRequest): boolean {

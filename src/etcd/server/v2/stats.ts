@@ -3,18 +3,24 @@
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { rfc3339 } from '#etcd/v2store/event.ts';
-import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import {
+  framingOf,
+  isRefused,
+  type ParsedHttpRequest,
+} from '#etcd/server/responses/http-request.ts';
 import { sendWhole } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { nanosOfMicros, wallMicrosOf, type Moment } from '#etcd/server/contract/time-of-day.ts';
 import { JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
 
-const stamp = (server: ServerState, moment: Moment): string => rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
+const stamp = (server: ServerState, moment: Moment): string =>
+  rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
 
 /** A duration as Go prints it, of whole µs. */
 function goDuration(micros: number): string {
-  const trim = (value: number, digits: number): string => (digits === 0 ? `${value}` : `${Number(value.toFixed(digits))}`);
+  const trim = (value: number, digits: number): string =>
+    digits === 0 ? `${value}` : `${Number(value.toFixed(digits))}`;
   if (micros === 0) return '0s';
   if (micros < 1000) return `${micros}µs`;
   if (micros < 1_000_000) return `${trim(micros / 1000, 3)}ms`;
@@ -22,7 +28,9 @@ function goDuration(micros: number): string {
   const minutes = Math.floor(micros / 60_000_000);
   const tail = `${trim(seconds, 6)}s`;
   if (minutes === 0) return tail;
-  return minutes < 60 ? `${minutes}m${tail}` : `${Math.floor(minutes / 60)}h${minutes % 60}m${tail}`;
+  return minutes < 60
+    ? `${minutes}m${tail}`
+    : `${Math.floor(minutes / 60)}h${minutes % 60}m${tail}`;
 }
 
 /** A double as Go's encoding/json writes it. */
@@ -39,7 +47,10 @@ function goFloat(value: number): string {
 function selfJson(server: ServerState): string {
   const { v2Stats: stats, out, config } = server;
   const core = coreOf(server);
-  const rates = (name: string, { packages, bandwidth }: ReturnType<typeof stats.sent.rates>): string =>
+  const rates = (
+    name: string,
+    { packages, bandwidth }: ReturnType<typeof stats.sent.rates>,
+  ): string =>
     `${packages === 0 ? '' : `,"${name}PkgRate":${goFloat(packages)}`}${bandwidth === 0 ? '' : `,"${name}BandwidthRate":${goFloat(bandwidth)}`}`;
   const leads = isLeader(server);
   const leader = core.lead === NO_NODE ? '' : formatId(core.lead);
@@ -61,7 +72,13 @@ function leaderJson(server: ServerState): string {
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, f]) => {
       const deviation = Math.sqrt(Math.max(0, f.averageSquare - f.average * f.average));
-      const [current, average, spread, least, most] = [f.current, f.average, deviation, f.minimum, f.maximum].map(goFloat);
+      const [current, average, spread, least, most] = [
+        f.current,
+        f.average,
+        deviation,
+        f.minimum,
+        f.maximum,
+      ].map(goFloat);
       const latency = `{"current":${current},"average":${average},"standardDeviation":${spread},"minimum":${least},"maximum":${most}}`;
       return `"${id}":{"latency":${latency},"counts":{"fail":${f.fail},"success":${f.success}}}`;
     });
@@ -69,12 +86,21 @@ function leaderJson(server: ServerState): string {
 }
 
 /** @param name after `/v2/stats/` */
-export function serveStats(server: ServerState, ask: ParsedHttpRequest, name: 'store' | 'self' | 'leader'): void {
+export function serveStats(
+  server: ServerState,
+  ask: ParsedHttpRequest,
+  name: 'store' | 'self' | 'leader',
+): void {
   if (isRefused(server, ask, 'GET')) return;
   if (name === 'leader' && !isLeader(server)) {
     sendMessage(server, ask.item.id, 403, 'not current leader', ask.event, []);
     return;
   }
-  const body = name === 'store' ? server.machine.v2.statsJson() : name === 'self' ? selfJson(server) : leaderJson(server);
+  const body =
+    name === 'store'
+      ? server.machine.v2.statsJson()
+      : name === 'self'
+        ? selfJson(server)
+        : leaderJson(server);
   sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE]), body, ask.event);
 }

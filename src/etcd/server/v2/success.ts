@@ -8,7 +8,12 @@ import { sendKeyResult } from '#etcd/server/responses/v2.ts';
 import { continueAuth } from '#etcd/server/v2/auth.ts';
 
 /** A call's request was applied. */
-export function answerV2(server: ServerState, open: OpenCall, result: V2Result, cause: EventId): void {
+export function answerV2(
+  server: ServerState,
+  open: OpenCall,
+  result: V2Result,
+  cause: EventId,
+): void {
   const state = server.v2.get(open.id);
   if (state?.type === 'auth') {
     continueAuth(server, open, { ...state, results: [...state.results, result] }, cause);
@@ -16,5 +21,6 @@ export function answerV2(server: ServerState, open: OpenCall, result: V2Result, 
   }
   server.v2.take(open.id);
   server.calls.close(open.id);
-  if (state?.type === 'keys') sendKeyResult(server, open.id, result, { isHead: false, noValue: state.noValue }, cause);
+  if (state?.type === 'keys')
+    sendKeyResult(server, open.id, result, { isHead: false, noValue: state.noValue }, cause);
 }

@@ -6,8 +6,14 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
 function responses(fragment: boolean) {
   const c = new TestCluster({ nodes: 1, config: { maxRequestBytes: 300_000 } }).boot();
-  for (let i = 0; i < 8; i++) c.call(0, KVService.Put, { key: utf8(`k${i}`), value: new Uint8Array(250_000) });
-  const value = WatchCreateRequest.create({ key: utf8('k'), rangeEnd: utf8('l'), startRevision: 2n, fragment });
+  for (let i = 0; i < 8; i++)
+    c.call(0, KVService.Put, { key: utf8(`k${i}`), value: new Uint8Array(250_000) });
+  const value = WatchCreateRequest.create({
+    key: utf8('k'),
+    rangeEnd: utf8('l'),
+    startRevision: 2n,
+    fragment,
+  });
   const id = c.open(0, WatchService.Watch, { requestUnion: { type: 'createRequest', value } });
   c.run(300 * MS);
   c.swap(0);
@@ -29,7 +35,17 @@ describe('a watcher that asked for fragments', () => {
       [false, 1],
     ]);
     for (const { size } of pieces) expect(size).toBeLessThan(300_000 + 512 * 1024);
-    expect(pieces.flatMap(({ events }) => events.map(({ kv }) => kv?.modRevision))).toEqual([2n, 3n, 4n, 5n, 6n, 7n, 8n, 9n, 10n]);
+    expect(pieces.flatMap(({ events }) => events.map(({ kv }) => kv?.modRevision))).toEqual([
+      2n,
+      3n,
+      4n,
+      5n,
+      6n,
+      7n,
+      8n,
+      9n,
+      10n,
+    ]);
   });
 
   it('without asking gets it whole', () => {

@@ -13,7 +13,8 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 const GRPC_OVERHEAD_BYTES = 512 * 1024;
 
 /** A response's size above which it is cut. */
-export const fragmentLimit = ({ config }: Pick<ServerState, 'config'>): number => config.maxRequestBytes + GRPC_OVERHEAD_BYTES;
+export const fragmentLimit = ({ config }: Pick<ServerState, 'config'>): number =>
+  config.maxRequestBytes + GRPC_OVERHEAD_BYTES;
 
 type Response = Partial<WatchResponse> & { readonly events: readonly Event[] };
 
@@ -22,7 +23,9 @@ export function fragmentsOf(whole: Response, limit: number): readonly Response[]
   const { events } = whole;
   if (events.length < 2) return [whole];
   const { response } = WatchService.Watch;
-  const empty = response.encode(response.create({ ...whole, events: [], fragment: true })).finish().length;
+  const empty = response
+    .encode(response.create({ ...whole, events: [], fragment: true }))
+    .finish().length;
   const sizes = events.map((event) => framed(Event.encode(event).finish().length));
   if (sizes.reduce((sum, size) => sum + size, empty) < limit) return [whole];
   const pieces: Response[] = [];
@@ -38,4 +41,5 @@ export function fragmentsOf(whole: Response, limit: number): readonly Response[]
 }
 
 /** A message inside another: its tag and length before it. */
-const framed = (bytes: number): number => bytes + 1 + (bytes < 0x80 ? 1 : bytes < 0x4000 ? 2 : bytes < 0x20_0000 ? 3 : 4);
+const framed = (bytes: number): number =>
+  bytes + 1 + (bytes < 0x80 ? 1 : bytes < 0x4000 ? 2 : bytes < 0x20_0000 ? 3 : 4);

@@ -13,19 +13,27 @@ const PIECE = VALUE.length + 100;
 
 function watch(c: TestCluster, value: Partial<WatchCreateRequest> = {}): CallId {
   const create = WatchCreateRequest.create({ key: utf8('k'), rangeEnd: utf8('l'), ...value });
-  const call = c.open(0, WatchService.Watch, { requestUnion: { type: 'createRequest', value: create } });
+  const call = c.open(0, WatchService.Watch, {
+    requestUnion: { type: 'createRequest', value: create },
+  });
   c.run(10 * MS);
   return call;
 }
 
 function put(c: TestCluster, count: number): void {
-  for (let i = 0; i < count; i++) c.call(0, KVService.Put, { key: utf8(`k${i % 7}`), value: VALUE });
+  for (let i = 0; i < count; i++)
+    c.call(0, KVService.Put, { key: utf8(`k${i % 7}`), value: VALUE });
 }
 
 const heard = (c: TestCluster, call: CallId) =>
-  c.record(call).messages.flatMap((body) => WatchResponse.decode(body).events.map(({ kv }) => Number(kv?.modRevision)));
+  c
+    .record(call)
+    .messages.flatMap((body) =>
+      WatchResponse.decode(body).events.map(({ kv }) => Number(kv?.modRevision)),
+    );
 
-const revisions = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
+const revisions = (from: number, to: number) =>
+  Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
 const states = (c: TestCluster): readonly string[] => {
   const answer = c.slots[0]?.member?.inspect({ type: 'watchers' }) as
@@ -125,7 +133,12 @@ describe('a client that does not read its watch stream', () => {
 
 it('the gateway’s watch has a window too', () => {
   const c = single();
-  const call = c.http(0, 'POST', '/v3/watch', '{"create_request":{"key":"aw==","range_end":"bA=="}}');
+  const call = c.http(
+    0,
+    'POST',
+    '/v3/watch',
+    '{"create_request":{"key":"aw==","range_end":"bA=="}}',
+  );
   c.run(10 * MS);
   c.isReading = false;
   put(c, 200);
@@ -135,7 +148,9 @@ it('the gateway’s watch has a window too', () => {
   c.readOn(0);
   c.run(1000 * MS);
   const text = fromUtf8(concatBytes(c.record(call).messages));
-  const found = [...text.matchAll(/"mod_revision":"(\d+)"/g)].map(([, revision]) => Number(revision));
+  const found = [...text.matchAll(/"mod_revision":"(\d+)"/g)].map(([, revision]) =>
+    Number(revision),
+  );
   expect(found).toEqual(revisions(2, 201));
 });
 
@@ -146,7 +161,9 @@ it('a v2 stream that nobody reads is closed once it is 100 events behind, as etc
   c.isReading = false;
   const value = 'x'.repeat(4096);
   const set = (): void => {
-    const put = c.http(0, 'PUT', '/v2/keys/a', `value=${value}`, [['content-type', 'application/x-www-form-urlencoded']]);
+    const put = c.http(0, 'PUT', '/v2/keys/a', `value=${value}`, [
+      ['content-type', 'application/x-www-form-urlencoded'],
+    ]);
     c.until(() => c.record(put).end !== undefined);
   };
   for (let i = 0; i < 150; i++) set();
@@ -164,7 +181,8 @@ it('a snapshot goes out as its client takes it, as it was when it was asked for'
   c.isReading = false;
   const call = c.open(0, MaintenanceService.Snapshot, {});
   c.run(50 * MS);
-  const blobs = () => c.record(call).messages.map((body) => MaintenanceService.Snapshot.response.decode(body).blob);
+  const blobs = () =>
+    c.record(call).messages.map((body) => MaintenanceService.Snapshot.response.decode(body).blob);
   expect(concatBytes(blobs()).length).toBeLessThan(SEND_WINDOW_BYTES + 40_000);
   put(c, 5);
   c.swap(0);

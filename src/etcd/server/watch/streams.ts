@@ -74,18 +74,34 @@ export function watchMessage(server: ServerState, call: OpenCall, body: Bytes): 
   }
 }
 
-function create(server: ServerState, call: OpenCall, client: ClientStream, stream: WatchStream, r: WatchCreateRequest): void {
+function create(
+  server: ServerState,
+  call: OpenCall,
+  client: ClientStream,
+  stream: WatchStream,
+  r: WatchCreateRequest,
+): void {
   const { kv } = server.machine;
   const revision = kv.currentRevision;
   const key = r.key.length === 0 ? ZERO_KEY : r.key;
   const askedRevision = Number(r.startRevision);
-  const startRevision = askedRevision > 0 && isRuleDisabled(server.config, 'watch-resume') ? askedRevision + 1 : askedRevision;
+  const startRevision =
+    askedRevision > 0 && isRuleDisabled(server.config, 'watch-resume')
+      ? askedRevision + 1
+      : askedRevision;
   const filters = isRuleDisabled(server.config, 'watch-no-filter') ? [] : r.filters;
   const denied = refuseWatch(server, call, { key, rangeEnd: r.rangeEnd });
-  const refusal = denied ?? (askedRevision < 0 && versionRules(server.config).refusesNegativeWatches ? ERRORS.Compacted : undefined);
+  const refusal =
+    denied ??
+    (askedRevision < 0 && versionRules(server.config).refusesNegativeWatches
+      ? ERRORS.Compacted
+      : undefined);
   const result =
     refusal !== undefined
-      ? { type: 'refused' as const, message: denied === undefined ? refusal.message : statusText(refusal) }
+      ? {
+          type: 'refused' as const,
+          message: denied === undefined ? refusal.message : statusText(refusal),
+        }
       : stream.watch({
           key,
           rangeEnd: r.rangeEnd,
@@ -110,7 +126,13 @@ function create(server: ServerState, call: OpenCall, client: ClientStream, strea
   respondTo(
     server,
     call,
-    { watchId: BigInt(watchId), created: true, canceled: !isMade, cancelReason, header: headerOf(server, BigInt(revision)) },
+    {
+      watchId: BigInt(watchId),
+      created: true,
+      canceled: !isMade,
+      cancelReason,
+      header: headerOf(server, BigInt(revision)),
+    },
     event,
   );
   if (!isMade) return;
@@ -118,13 +140,24 @@ function create(server: ServerState, call: OpenCall, client: ClientStream, strea
   if (r.fragment) client.fragments.add(watchId);
 }
 
-function respondTo(server: ServerState, call: OpenCall, response: Partial<WatchMessage>, event: EventId): void {
+function respondTo(
+  server: ServerState,
+  call: OpenCall,
+  response: Partial<WatchMessage>,
+  event: EventId,
+): void {
   respond(server, call, WatchService.Watch, WatchService.Watch.response.create(response), event);
 }
 
 function progressNow(server: ServerState, call: OpenCall): void {
   const revision = server.machine.kv.currentRevision;
-  const event = server.out.emit('watch-delivered', { client: call.id.client, call: call.id.call, watch: 0, events: 0, revision });
+  const event = server.out.emit('watch-delivered', {
+    client: call.id.client,
+    call: call.id.call,
+    watch: 0,
+    events: 0,
+    revision,
+  });
   respondTo(server, call, { watchId: -1n, header: headerOf(server, BigInt(revision)) }, event);
 }
 
@@ -135,9 +168,24 @@ function cancelled(
   reason: string,
   at: { readonly revision: number; readonly compactRevision?: number },
 ): void {
-  const event = server.out.emit('watch-cancelled', { client: call.id.client, call: call.id.call, watch, reason });
+  const event = server.out.emit('watch-cancelled', {
+    client: call.id.client,
+    call: call.id.call,
+    watch,
+    reason,
+  });
   const header = { ...headerOf(server, 0n), revision: BigInt(at.revision) };
-  respondTo(server, call, { watchId: BigInt(watch), canceled: true, compactRevision: BigInt(at.compactRevision ?? 0), header }, event);
+  respondTo(
+    server,
+    call,
+    {
+      watchId: BigInt(watch),
+      canceled: true,
+      compactRevision: BigInt(at.compactRevision ?? 0),
+      header,
+    },
+    event,
+  );
 }
 
 /**
@@ -152,7 +200,8 @@ export function deliverWatches(server: ServerState): void {
     const stream = kv.stream(id);
     if (client === undefined || call === undefined) stream.drain();
     else
-      while (stream.buffered > 0 && hasRoom(server, call)) for (const response of stream.drain(1)) deliver(server, call, client, response);
+      while (stream.buffered > 0 && hasRoom(server, call))
+        for (const response of stream.drain(1)) deliver(server, call, client, response);
   }
 }
 
@@ -177,12 +226,24 @@ function deliver(
   }
   if (client.progress.has(watchId)) client.progress.set(watchId, false);
   server.metrics.add('events', events.length);
-  const fields = { client: call.id.client, call: call.id.call, watch: Math.max(watchId, 0), events: events.length, revision };
-  const event = server.out.emit('watch-delivered', fields, server.out.lastApplied ?? server.out.cause);
+  const fields = {
+    client: call.id.client,
+    call: call.id.call,
+    watch: Math.max(watchId, 0),
+    events: events.length,
+    revision,
+  };
+  const event = server.out.emit(
+    'watch-delivered',
+    fields,
+    server.out.lastApplied ?? server.out.cause,
+  );
   const header = { ...headerOf(server, 0n), revision: BigInt(revision) };
   const whole = { watchId: BigInt(watchId), events: events.map(toEventMessage), header };
   const told = server.config.broken.length === 0 ? [whole] : spoiltWatch(server, whole);
-  const pieces = client.fragments.has(watchId) ? told.flatMap((one) => fragmentsOf(one, fragmentLimit(server))) : told;
+  const pieces = client.fragments.has(watchId)
+    ? told.flatMap((one) => fragmentsOf(one, fragmentLimit(server)))
+    : told;
   for (const piece of pieces) respondTo(server, call, piece, event);
 }
 
@@ -190,7 +251,9 @@ function deliver(
 export function onProgressTimers(server: ServerState): void {
   for (const client of server.watches.all()) {
     if (server.out.now < client.progressAt) continue;
-    client.progressAt = simTime(server.out.now + settingsOf(server.config).watchProgressNotifyMicros);
+    client.progressAt = simTime(
+      server.out.now + settingsOf(server.config).watchProgressNotifyMicros,
+    );
     const stream = server.machine.kv.stream(client.stream);
     for (const [id, isQuiet] of client.progress) {
       if (isQuiet) stream.requestProgress(id, versionRules(server.config).progressWaitsForStart);

@@ -31,8 +31,15 @@ function growthOf(gc: () => void, calls: number, run: () => void): number {
  */
 export function allocatedBytes(calls: number, run: () => void): number[] {
   const gc = exposedGc();
-  const idle = Math.min(...Array.from({ length: SAMPLES }, () => growthOf(gc, calls, () => {})).filter((bytes) => bytes >= 0));
-  const samples = Array.from({ length: SAMPLES }, () => growthOf(gc, calls, run)).filter((bytes) => bytes >= 0);
-  if (samples.length === 0) throw new Error('the heap shrank in every sample: fewer calls are needed');
+  const idle = Math.min(
+    ...Array.from({ length: SAMPLES }, () => growthOf(gc, calls, () => {})).filter(
+      (bytes) => bytes >= 0,
+    ),
+  );
+  const samples = Array.from({ length: SAMPLES }, () => growthOf(gc, calls, run)).filter(
+    (bytes) => bytes >= 0,
+  );
+  if (samples.length === 0)
+    throw new Error('the heap shrank in every sample: fewer calls are needed');
   return samples.map((bytes) => Math.max(0, bytes - idle) / calls);
 }

@@ -10,12 +10,17 @@ import * as v from 'valibot';
 import { build, preview, type PreviewServer } from 'vite';
 import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 
-const executable = [process.env['CHROMIUM_PATH'], '/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(
-  (path) => path !== undefined && existsSync(path),
-);
+const executable = [
+  process.env['CHROMIUM_PATH'],
+  '/usr/bin/chromium',
+  '/usr/bin/chromium-headless-shell',
+].find((path) => path !== undefined && existsSync(path));
 
 /** How it is launched. */
-export const CHROMIUM = { args: CHROMIUM_FLAGS, ...(executable === undefined ? {} : { executablePath: executable }) };
+export const CHROMIUM = {
+  args: CHROMIUM_FLAGS,
+  ...(executable === undefined ? {} : { executablePath: executable }),
+};
 
 /** Serves a site, which is built if it is missing. */
 export async function serve(config: string, built: string): Promise<PreviewServer> {

@@ -28,5 +28,12 @@ export function rowOf(name: string, unit: string, samples: readonly number[], no
   const middle = sorted.length / 2;
   const upper = sorted[Math.floor(middle)] ?? high;
   const lower = sorted[Math.ceil(middle) - 1] ?? low;
-  return { name, unit, median: (lower + upper) / 2, low, high, ...(note === undefined ? {} : { note }) };
+  return {
+    name,
+    unit,
+    median: (lower + upper) / 2,
+    low,
+    high,
+    ...(note === undefined ? {} : { note }),
+  };
 }

@@ -1,8 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { frameTimes } from '#node/bench/measure/frame-times.ts';
 
-const frame = (ts: number, tid = 1) => ({ name: 'FireAnimationFrame', ph: 'X', pid: 1, tid, ts, dur: 100 });
-const task = (ts: number, dur: number, tid = 1) => ({ name: 'ThreadControllerImpl::RunTask', ph: 'X', pid: 1, tid, ts, dur });
+const frame = (ts: number, tid = 1) => ({
+  name: 'FireAnimationFrame',
+  ph: 'X',
+  pid: 1,
+  tid,
+  ts,
+  dur: 100,
+});
+const task = (ts: number, dur: number, tid = 1) => ({
+  name: 'ThreadControllerImpl::RunTask',
+  ph: 'X',
+  pid: 1,
+  tid,
+  ts,
+  dur,
+});
 const trace = (events: readonly object[]): string => JSON.stringify({ traceEvents: events });
 
 describe('frame times', () => {
@@ -21,7 +35,10 @@ describe('frame times', () => {
   });
 
   it('takes callbacks that follow at once for one frame', () => {
-    expect(frameTimes(trace([frame(0), frame(1500), frame(16_000)]))).toMatchObject({ work: 0, gap: 16 });
+    expect(frameTimes(trace([frame(0), frame(1500), frame(16_000)]))).toMatchObject({
+      work: 0,
+      gap: 16,
+    });
   });
 
   it('sees a frame that took too long', () => {

@@ -48,7 +48,8 @@ export function frameTimes(json: string): FrameTimes {
   for (const { name, ph, pid, tid, ts, dur } of traceEvents) {
     if (ts === undefined) continue;
     const thread = `${pid}/${tid}`;
-    if (name === 'FireAnimationFrame') framesByThread.set(thread, [...(framesByThread.get(thread) ?? []), ts]);
+    if (name === 'FireAnimationFrame')
+      framesByThread.set(thread, [...(framesByThread.get(thread) ?? []), ts]);
     else if (name.endsWith('RunTask') && ph === 'X' && dur !== undefined) {
       const tasks = tasksByThread.get(thread) ?? [];
       tasks.push({ ts, dur });
@@ -56,7 +57,8 @@ export function frameTimes(json: string): FrameTimes {
     }
   }
   // The page's main thread is the one that drew most frames.
-  const [thread = '', starts = []] = [...framesByThread].sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
+  const [thread = '', starts = []] =
+    [...framesByThread].sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
   const frames = distinctFrames(starts);
   const work: number[] = [];
   const gaps: number[] = [];
@@ -74,7 +76,11 @@ export function frameTimes(json: string): FrameTimes {
     work.push(busy / MICROS);
   }
   const whole = gaps.reduce((sum, gap) => sum + gap, 0);
-  return { work: p95(work), gap: p95(gaps), perSecond: whole === 0 ? 0 : (gaps.length / whole) * 1000 };
+  return {
+    work: p95(work),
+    gap: p95(gaps),
+    perSecond: whole === 0 ? 0 : (gaps.length / whole) * 1000,
+  };
 }
 
 /** Several callbacks of one frame follow each other within a few milliseconds; the first one begins the frame. */

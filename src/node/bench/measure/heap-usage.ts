@@ -15,7 +15,11 @@ export interface HeapPart {
   readonly buffers: number;
 }
 
-const Usage = v.looseObject({ usedSize: v.number(), embedderHeapUsedSize: v.number(), backingStorageSize: v.number() });
+const Usage = v.looseObject({
+  usedSize: v.number(),
+  embedderHeapUsedSize: v.number(),
+  backingStorageSize: v.number(),
+});
 const Reply = v.looseObject({
   id: v.optional(v.number()),
   result: v.optional(v.unknown()),
@@ -52,24 +56,39 @@ export class HeapUsage {
   /** What each of them holds now, garbage collected. */
   async read(): Promise<readonly HeapPart[]> {
     const { targetInfos } = await this.#session.send('Target.getTargets', { filter: [{}] });
-    const ours = targetInfos.filter(({ type, url }) => url.startsWith(this.#address) && (type === 'page' || type === 'worker'));
+    const ours = targetInfos.filter(
+      ({ type, url }) => url.startsWith(this.#address) && (type === 'page' || type === 'worker'),
+    );
     const parts: HeapPart[] = [];
     for (const { type, url, targetId } of ours) {
-      for (let i = 0; i < COLLECTIONS; i++) await this.#ask(targetId, 'HeapProfiler.collectGarbage');
+      for (let i = 0; i < COLLECTIONS; i++)
+        await this.#ask(targetId, 'HeapProfiler.collectGarbage');
       const usage = v.parse(Usage, await this.#ask(targetId, 'Runtime.getHeapUsage'));
-      const name = type === 'page' ? 'page' : (url.split('/').at(-1) ?? url).replace(/-[^-]*\.js$/, '');
-      parts.push({ name, objects: usage.usedSize, embedder: usage.embedderHeapUsedSize, buffers: usage.backingStorageSize });
+      const name =
+        type === 'page' ? 'page' : (url.split('/').at(-1) ?? url).replace(/-[^-]*\.js$/, '');
+      parts.push({
+        name,
+        objects: usage.usedSize,
+        embedder: usage.embedderHeapUsedSize,
+        buffers: usage.backingStorageSize,
+      });
     }
     return parts;
   }
 
   async #ask(targetId: string, method: string): Promise<unknown> {
     const known =
-      this.#sessions.get(targetId) ?? (await this.#session.send('Target.attachToTarget', { targetId, flatten: false })).sessionId;
+      this.#sessions.get(targetId) ??
+      (await this.#session.send('Target.attachToTarget', { targetId, flatten: false })).sessionId;
     this.#sessions.set(targetId, known);
     const id = ++this.#lastId;
-    const reply = new Promise<v.InferOutput<typeof Reply>>((resolve) => this.#waiting.set(id, resolve));
-    await this.#session.send('Target.sendMessageToTarget', { sessionId: known, message: JSON.stringify({ id, method }) });
+    const reply = new Promise<v.InferOutput<typeof Reply>>((resolve) =>
+      this.#waiting.set(id, resolve),
+    );
+    await this.#session.send('Target.sendMessageToTarget', {
+      sessionId: known,
+      message: JSON.stringify({ id, method }),
+    });
     const { error, result } = await reply;
     if (error !== undefined) throw new Error(`${method}: ${error.message}`);
     return result;
@@ -78,5 +97,8 @@ export class HeapUsage {
 
 /** Bytes of all of it. */
 export function heapBytes(parts: readonly HeapPart[]): number {
-  return parts.reduce((sum, { objects, embedder, buffers }) => sum + objects + embedder + buffers, 0);
+  return parts.reduce(
+    (sum, { objects, embedder, buffers }) => sum + objects + embedder + buffers,
+    0,
+  );
 }

@@ -36,7 +36,11 @@ function readFlags(args: readonly string[]): ReadonlyMap<string, string> | strin
   for (let i = 0; i < args.length; i += 2) {
     const name = /^--([a-z]+)$/.exec(args[i] ?? '')?.[1] ?? '';
     const value = args[i + 1];
-    if (!['seeds', 'nodes', 'for', 'break', 'mix', 'profile', 'jobs', 'shrink', 'write'].includes(name))
+    if (
+      !['seeds', 'nodes', 'for', 'break', 'mix', 'profile', 'jobs', 'shrink', 'write'].includes(
+        name,
+      )
+    )
       return `unknown flag ${args[i] ?? ''}`;
     if (value === undefined) return `--${name} needs a value`;
     flags.set(name, value);
@@ -45,11 +49,17 @@ function readFlags(args: readonly string[]): ReadonlyMap<string, string> | strin
 }
 
 /** A whole number from a flag within limits; undefined without the flag. */
-function countOf(flags: ReadonlyMap<string, string>, name: string, max: number): number | string | undefined {
+function countOf(
+  flags: ReadonlyMap<string, string>,
+  name: string,
+  max: number,
+): number | string | undefined {
   const text = flags.get(name);
   if (text === undefined) return undefined;
   const count = Number(text);
-  return Number.isInteger(count) && count >= 1 && count <= max ? count : `--${name}: from 1 to ${max}, not ${text}`;
+  return Number.isInteger(count) && count >= 1 && count <= max
+    ? count
+    : `--${name}: from 1 to ${max}, not ${text}`;
 }
 
 /** The arguments, or what is wrong with them. */
@@ -68,16 +78,29 @@ export function readArguments(args: readonly string[]): ChaosArguments | string 
   if (time.type === 'error') return `--for: ${time.message}`;
   if (time.micros <= 0) return '--for: must be longer than 0s';
   const mix = flags.get('mix');
-  if (mix !== undefined && FAULT_MIXES[mix] === undefined) return `--mix: one of ${Object.keys(FAULT_MIXES).join(', ')}`;
+  if (mix !== undefined && FAULT_MIXES[mix] === undefined)
+    return `--mix: one of ${Object.keys(FAULT_MIXES).join(', ')}`;
   const profile = profileOf(flags.get('profile'));
   if (flags.has('profile') && profile === undefined) return `--profile: ${PROFILE_CHOICE}`;
   const name = flags.get('break');
   const broken = BROKEN_RULES.find((known) => known === name);
-  if (name !== undefined && broken === undefined) return `--break: one of ${BROKEN_RULES.join(', ')}`;
+  if (name !== undefined && broken === undefined)
+    return `--break: one of ${BROKEN_RULES.join(', ')}`;
   if (broken === 'ignore-outgoing') return NO_WHOLE_CLUSTER;
   const shrink = flags.get('shrink') ?? 'on';
   if (shrink !== 'on' && shrink !== 'off') return `--shrink: on or off, not ${shrink}`;
-  return { first, last, nodes, micros: time.micros, broken, mix, profile, jobs, shrinks: shrink === 'on', folder: flags.get('write') };
+  return {
+    first,
+    last,
+    nodes,
+    micros: time.micros,
+    broken,
+    mix,
+    profile,
+    jobs,
+    shrinks: shrink === 'on',
+    folder: flags.get('write'),
+  };
 }
 
 /** The command that plays one seed again. */

@@ -16,7 +16,10 @@ import { runSeed, type SeedReport } from '#node/cli/chaos/seed-run.ts';
  * @param report called once for each, in the order of the seeds; false ends it early
  * @throws Error if a process dies
  */
-export async function runSeeds(args: ChaosArguments, report: (seed: SeedReport) => boolean): Promise<void> {
+export async function runSeeds(
+  args: ChaosArguments,
+  report: (seed: SeedReport) => boolean,
+): Promise<void> {
   const jobs = Math.min(args.jobs ?? availableParallelism(), args.last - args.first + 1);
   if (jobs === 1) {
     for (let seed = args.first; seed <= args.last; seed++) if (!report(runSeed(args, seed))) return;
@@ -33,7 +36,11 @@ export async function runSeeds(args: ChaosArguments, report: (seed: SeedReport) 
 }
 
 /** Gives each process a seed, and the next one when it has answered. */
-function deal(children: readonly ChildProcess[], args: ChaosArguments, report: (seed: SeedReport) => boolean): Promise<void> {
+function deal(
+  children: readonly ChildProcess[],
+  args: ChaosArguments,
+  report: (seed: SeedReport) => boolean,
+): Promise<void> {
   const waiting = new Map<number, SeedReport>();
   let nextSeed = args.first;
   let nextReport = args.first;
@@ -43,11 +50,17 @@ function deal(children: readonly ChildProcess[], args: ChaosArguments, report: (
   return new Promise((resolve, reject) => {
     for (const child of children) {
       child.on('error', reject);
-      child.on('exit', (code, signal) => reject(new Error(`a process of the chaos runner ended: ${signal ?? code ?? ''}`)));
+      child.on('exit', (code, signal) =>
+        reject(new Error(`a process of the chaos runner ended: ${signal ?? code ?? ''}`)),
+      );
       child.on('message', (message) => {
         const done = message as SeedReport; // what seed-worker.ts sends
         waiting.set(done.seed, done);
-        for (let one = waiting.get(nextReport); one !== undefined; one = waiting.get(++nextReport)) {
+        for (
+          let one = waiting.get(nextReport);
+          one !== undefined;
+          one = waiting.get(++nextReport)
+        ) {
           waiting.delete(nextReport);
           if (!report(one)) {
             resolve();

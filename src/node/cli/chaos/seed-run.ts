@@ -24,11 +24,21 @@ export interface SeedReport extends ChaosCounts {
   readonly coverage: readonly (readonly [string, number])[];
 }
 
-function planOf({ broken, nodes, mix: name, micros, profile }: ChaosArguments, seed: number): ChaosPlan {
+function planOf(
+  { broken, nodes, mix: name, micros, profile }: ChaosArguments,
+  seed: number,
+): ChaosPlan {
   const recipe = broken === undefined ? undefined : BREAK_RECIPES[broken];
   if (broken !== undefined && recipe !== undefined) {
     const options = profile === undefined ? recipe.options : { ...recipe.options, profile };
-    return { ...breakPlan(broken, { ...recipe, nodes: nodes ?? recipe.nodes, mix: name ?? recipe.mix, options }, seed), micros };
+    return {
+      ...breakPlan(
+        broken,
+        { ...recipe, nodes: nodes ?? recipe.nodes, mix: name ?? recipe.mix, options },
+        seed,
+      ),
+      micros,
+    };
   }
   return seedPlan(
     seed,
@@ -46,18 +56,29 @@ export function runSeed(args: ChaosArguments, seed: number): SeedReport {
   const coverage = new Coverage();
   const result = runChaos({ ...plan, sink: coverage }, createEtcdHost());
   const [first] = result.violations;
-  const { spec, endedAt, mendedAt, acknowledged, changes, transfers, joins, installs, operations } = result;
+  const { spec, endedAt, mendedAt, acknowledged, changes, transfers, joins, installs, operations } =
+    result;
   const short =
     first === undefined || !args.shrinks
       ? undefined
       : shrink(
-          { spec, property: first.property, endedAt, mendedAt, disruption: plan.mix.disruption, clockRateMax: plan.mix.clockRateMax },
+          {
+            spec,
+            property: first.property,
+            endedAt,
+            mendedAt,
+            disruption: plan.mix.disruption,
+            clockRateMax: plan.mix.clockRateMax,
+          },
           createEtcdHost,
         );
   return {
     seed,
     violations: result.violations.map(violationText),
-    scenario: short === undefined ? undefined : `${short.text}# ${violationText(short.violation).replaceAll('\n', '\n# ')}`,
+    scenario:
+      short === undefined
+        ? undefined
+        : `${short.text}# ${violationText(short.violation).replaceAll('\n', '\n# ')}`,
     run: args.folder === undefined ? undefined : runText(spec, endedAt),
     isCalm: plan.mix.disruption,
     acknowledged,
@@ -72,5 +93,7 @@ export function runSeed(args: ChaosArguments, seed: number): SeedReport {
 
 function runText(spec: RunSpec, endedAt: number): string | undefined {
   const lines = scenarioLines(spec);
-  return lines === undefined ? undefined : scenarioText(firstLine(spec.seed, spec.options), lines, endedAt);
+  return lines === undefined
+    ? undefined
+    : scenarioText(firstLine(spec.seed, spec.options), lines, endedAt);
 }

@@ -37,6 +37,8 @@ const lostElections = ({ elections }: Incident, words: Words): readonly Told[] =
     }));
 
 export function explain(incident: Incident, words: Words): readonly string[] {
-  const all = [...successions(incident, words), ...lostElections(incident, words)].toSorted((a, b) => a.at - b.at);
+  const all = [...successions(incident, words), ...lostElections(incident, words)].toSorted(
+    (a, b) => a.at - b.at,
+  );
   return [...all.flatMap(({ lines }) => lines), ...doubtsOf(incident, words, eventLine)];
 }

@@ -62,7 +62,10 @@ const journalEntry = ({ member, time, text }: TimedLine): Readonly<Record<string
 
 /** As `jq -cS` writes a line. */
 const withSortedFields = (text: string): string =>
-  JSON.stringify(JSON.parse(text), [...text.matchAll(/"([^"]+)":/g)].map(([, name = '']) => name).toSorted());
+  JSON.stringify(
+    JSON.parse(text),
+    [...text.matchAll(/"([^"]+)":/g)].map(([, name = '']) => name).toSorted(),
+  );
 
 export type Form = readonly [name: string, form: (recording: Recording) => readonly GivenLog[]];
 
@@ -70,48 +73,102 @@ export const FORMS: readonly Form[] = [
   ['from journalctl -o json', files((line) => JSON.stringify(journalEntry(line)))],
   [
     'from journalctl -o json, as bytes',
-    files((line) => JSON.stringify({ ...journalEntry(line), MESSAGE: [...utf8(`\u001b[1m${line.text}\u001b[0m`)] })),
+    files((line) =>
+      JSON.stringify({
+        ...journalEntry(line),
+        MESSAGE: [...utf8(`\u001b[1m${line.text}\u001b[0m`)],
+      }),
+    ),
   ],
-  ['from journalctl -o json, all members in one', together((line) => JSON.stringify(journalEntry(line)))],
-  ['from journalctl -o short-iso', files(({ member, time, text }) => `${time.slice(0, 19)}+0000 ${member} etcd[812]: ${text}`)],
-  ['from syslog', files(({ member, time, text }) => `${syslogTime(time)} ${member} etcd[812]: ${text}`)],
-  ['from syslog as RFC 5424 has it', files(({ member, time, text }) => `<30>1 ${time}Z ${member} etcd 812 - - ${text}`)],
+  [
+    'from journalctl -o json, all members in one',
+    together((line) => JSON.stringify(journalEntry(line))),
+  ],
+  [
+    'from journalctl -o short-iso',
+    files(({ member, time, text }) => `${time.slice(0, 19)}+0000 ${member} etcd[812]: ${text}`),
+  ],
+  [
+    'from syslog',
+    files(({ member, time, text }) => `${syslogTime(time)} ${member} etcd[812]: ${text}`),
+  ],
+  [
+    'from syslog as RFC 5424 has it',
+    files(({ member, time, text }) => `<30>1 ${time}Z ${member} etcd 812 - - ${text}`),
+  ],
   [
     'from journalctl -o short-full',
-    together(({ member, time, text }) => `Fri ${time.slice(0, 19).replace('T', ' ')} UTC ${member} etcd[812]: ${text}`),
+    together(
+      ({ member, time, text }) =>
+        `Fri ${time.slice(0, 19).replace('T', ' ')} UTC ${member} etcd[812]: ${text}`,
+    ),
   ],
   [
     'from a journal in Chinese',
     together(
-      ({ member, time, text }) => `${Number(time.slice(5, 7))}月 ${time.slice(8, 19).replace('T', ' ')} ${member} etcd[812]: ${text}`,
+      ({ member, time, text }) =>
+        `${Number(time.slice(5, 7))}月 ${time.slice(8, 19).replace('T', ' ')} ${member} etcd[812]: ${text}`,
     ),
   ],
-  ['with the addresses of the machines in front', together(({ member, text }) => `10.0.0.${member.slice(-1)}: ${text}`)],
-  ['with sorted fields', files(({ text }) => (text.startsWith('{"') ? withSortedFields(text) : text))],
+  [
+    'with the addresses of the machines in front',
+    together(({ member, text }) => `10.0.0.${member.slice(-1)}: ${text}`),
+  ],
+  [
+    'with sorted fields',
+    files(({ text }) => (text.startsWith('{"') ? withSortedFields(text) : text)),
+  ],
   [
     'with the newest line first',
     ({ logs }) =>
-      logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(`${text.trimEnd().split('\n').toReversed().join('\n')}\n`) })),
+      logs.map(({ member, text }) => ({
+        name: `${member}.log`,
+        bytes: utf8(`${text.trimEnd().split('\n').toReversed().join('\n')}\n`),
+      })),
   ],
   ['copied from a web page', files(({ text }) => text.replaceAll(' ', '\u00a0'))],
   ['of a container runtime', files(({ time, text }) => `${time}Z stderr F ${text}`)],
   [
     'of docker, written anew with blanks',
-    files(({ time, text }) => `{"log": ${JSON.stringify(`${text}\n`)}, "stream": "stderr", "time": "${time}Z"}`),
+    files(
+      ({ time, text }) =>
+        `{"log": ${JSON.stringify(`${text}\n`)}, "stream": "stderr", "time": "${time}Z"}`,
+    ),
   ],
   [
     'from Fluent Bit',
-    together(({ member, time, text }) => JSON.stringify({ '@timestamp': `${time}Z`, log: text, kubernetes: { pod_name: member } })),
+    together(({ member, time, text }) =>
+      JSON.stringify({ '@timestamp': `${time}Z`, log: text, kubernetes: { pod_name: member } }),
+    ),
   ],
-  ['from kubectl logs --prefix --timestamps', together(({ member, time, text }) => `[pod/${member}/etcd] ${time}Z ${text}`)],
-  ['from stern', together(({ member, text }) => `\u001b[36m${member}\u001b[0m \u001b[36metcd\u001b[0m ${text}`)],
+  [
+    'from kubectl logs --prefix --timestamps',
+    together(({ member, time, text }) => `[pod/${member}/etcd] ${time}Z ${text}`),
+  ],
+  [
+    'from stern',
+    together(({ member, text }) => `\u001b[36m${member}\u001b[0m \u001b[36metcd\u001b[0m ${text}`),
+  ],
   ['from grep -n', files(({ member, text, number }) => `${member}.log:${number}:${text}`)],
-  ['as a table', together(({ member, time, text }) => `${time}Z,${member},"${text.replaceAll('"', '""')}"`)],
-  ['written anew by jq', files(({ text }) => (text.startsWith('{"') ? JSON.stringify(JSON.parse(text), null, 2) : text))],
+  [
+    'as a table',
+    together(({ member, time, text }) => `${time}Z,${member},"${text.replaceAll('"', '""')}"`),
+  ],
+  [
+    'written anew by jq',
+    files(({ text }) => (text.startsWith('{"') ? JSON.stringify(JSON.parse(text), null, 2) : text)),
+  ],
   [
     'from tail, with the names of the files',
     (recording) => [
-      { name: 'all.log', bytes: utf8(recording.logs.map(({ member, text }) => `==> /var/log/${member}.log <==\n${text}\n`).join('')) },
+      {
+        name: 'all.log',
+        bytes: utf8(
+          recording.logs
+            .map(({ member, text }) => `==> /var/log/${member}.log <==\n${text}\n`)
+            .join(''),
+        ),
+      },
     ],
   ],
   [
@@ -119,7 +176,10 @@ export const FORMS: readonly Form[] = [
     (recording) =>
       plainLogs(recording).map(({ name }, at) => {
         const text = `\ufeff${recording.logs[at]?.text.replaceAll('\n', '\r\n') ?? ''}`;
-        return { name, bytes: new Uint8Array(Uint16Array.from(text, (letter) => letter.charCodeAt(0)).buffer) };
+        return {
+          name,
+          bytes: new Uint8Array(Uint16Array.from(text, (letter) => letter.charCodeAt(0)).buffer),
+        };
       }),
   ],
 ];

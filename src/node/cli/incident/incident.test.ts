@@ -19,7 +19,10 @@ const LOG =
     'local-member-attributes': '{Name:db-1 ClientURLs:[]}',
   }) +
   line(2, 'raft.node: a1 elected leader b2 at term 7') +
-  line(20, 'peer became inactive (message send to peer failed)', { 'peer-id': 'b2', error: 'unexpected EOF' }) +
+  line(20, 'peer became inactive (message send to peer failed)', {
+    'peer-id': 'b2',
+    error: 'unexpected EOF',
+  }) +
   line(21, 'a1 is starting a new election at term 7') +
   line(21, 'a1 became leader at term 8');
 
@@ -28,7 +31,8 @@ const incident = tellAll([{ name: 'db-1.log', bytes: utf8(LOG) }]);
 describe('an incident', () => {
   it('comes again in the simulated cluster, with other names and terms from 2 on', () => {
     const scenario = playableScenario(incident, englishIncident.notes);
-    const text = scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
+    const text =
+      scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
     expect(text).toContain('# etcd-1 is ');
     expect(text).toContain('add 5 to get the terms in the logs');
     expect(text).toMatch(/play kill etcd-\d\n/);
@@ -41,7 +45,9 @@ describe('an incident', () => {
     expect(explain(incident, englishIncident).join('\n')).toMatch(
       /db-1 leads in term 8\.\n {2}Likely: b2’s process ended without logging a shutdown/,
     );
-    expect(explain(incident, chineseIncident).join('\n')).toMatch(/db-1 在任期 8 担任领导者。\n {2}可能的原因：b2 的进程突然结束/);
+    expect(explain(incident, chineseIncident).join('\n')).toMatch(
+      /db-1 在任期 8 担任领导者。\n {2}可能的原因：b2 的进程突然结束/,
+    );
   });
 });
 
@@ -50,9 +56,16 @@ describe('a recorded incident', () => {
     'comes to the same leaders in the simulated cluster: %s',
     (_name, recording) => {
       const scenario = playableScenario(tellAll(plainLogs(recording)), englishIncident.notes);
-      const text = scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
-      const leaders = [...text.matchAll(/"leader = (\S+) and term = (\d+) on/g)].map(([, member, term]) => `${term} ${member}`);
-      expect(leaders, text).toEqual(recording.events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : [])));
+      const text =
+        scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
+      const leaders = [...text.matchAll(/"leader = (\S+) and term = (\d+) on/g)].map(
+        ([, member, term]) => `${term} ${member}`,
+      );
+      expect(leaders, text).toEqual(
+        recording.events.flatMap(({ what, term, member }) =>
+          what === 'leader' ? [`${term} ${member}`] : [],
+        ),
+      );
     },
   );
 });

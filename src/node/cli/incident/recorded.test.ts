@@ -27,11 +27,15 @@ const leadersOf = ({ events }: Incident): readonly string[] =>
 
 /** Everything but leaders, which are seen only when they serve clients; in the words of both. */
 const doneTo = ({ events }: Incident): readonly string[] =>
-  events.flatMap(({ what, member, alarm, state }) => (what === 'leader' ? [] : [[what, member, alarm, state].filter(Boolean).join(' ')]));
+  events.flatMap(({ what, member, alarm, state }) =>
+    what === 'leader' ? [] : [[what, member, alarm, state].filter(Boolean).join(' ')],
+  );
 
 const trulyDone = ({ events }: Recording): readonly string[] =>
   events.flatMap(({ what, member, alarm, state }) =>
-    what === 'leader' || what === 'disk-ok' ? [] : [[what === 'restart' ? 'start' : what, member, alarm, state].filter(Boolean).join(' ')],
+    what === 'leader' || what === 'disk-ok'
+      ? []
+      : [[what === 'restart' ? 'start' : what, member, alarm, state].filter(Boolean).join(' ')],
   );
 
 /**
@@ -60,7 +64,10 @@ function byTime({ logs }: Recording): string {
     .join('\n');
 }
 
-const each = ({ logs }: Recording, change: (text: string, member: string) => string): readonly GivenLog[] =>
+const each = (
+  { logs }: Recording,
+  change: (text: string, member: string) => string,
+): readonly GivenLog[] =>
   logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(change(text, member)) }));
 
 const prefixed = (text: string, prefix: (line: string) => string): string =>
@@ -71,20 +78,44 @@ const prefixed = (text: string, prefix: (line: string) => string): string =>
     .join('');
 
 const CHANGED: readonly (readonly [string, (recording: Recording) => readonly GivenLog[]])[] = [
-  ['with line ends of Windows', (recording) => each(recording, (text) => text.replaceAll('\n', '\r\n'))],
-  ['compressed', (recording) => plainLogs(recording).map(({ name, bytes }) => ({ name: `${name}.gz`, bytes: gzipSync(bytes) }))],
+  [
+    'with line ends of Windows',
+    (recording) => each(recording, (text) => text.replaceAll('\n', '\r\n')),
+  ],
+  [
+    'compressed',
+    (recording) =>
+      plainLogs(recording).map(({ name, bytes }) => ({
+        name: `${name}.gz`,
+        bytes: gzipSync(bytes),
+      })),
+  ],
   [
     'with colours and names in front',
-    (recording) => each(recording, (text, member) => prefixed(text, () => `\u001b[36m${member}  | \u001b[0m`)),
+    (recording) =>
+      each(recording, (text, member) => prefixed(text, () => `\u001b[36m${member}  | \u001b[0m`)),
   ],
-  ['one after another in one file', ({ logs }) => [{ name: 'all.log', bytes: utf8(logs.map(({ text }) => text).join('')) }]],
+  [
+    'one after another in one file',
+    ({ logs }) => [{ name: 'all.log', bytes: utf8(logs.map(({ text }) => text).join('')) }],
+  ],
   [
     'of docker compose in one file',
     ({ logs }) => [
-      { name: 'all.log', bytes: utf8(logs.map(({ member, text }) => prefixed(text, () => `\u001b[33m${member}-1  | \u001b[0m`)).join('')) },
+      {
+        name: 'all.log',
+        bytes: utf8(
+          logs
+            .map(({ member, text }) => prefixed(text, () => `\u001b[33m${member}-1  | \u001b[0m`))
+            .join(''),
+        ),
+      },
     ],
   ],
-  ['with half a line at either end', (recording) => each(recording, (text) => text.slice(60) + text.slice(0, 60))],
+  [
+    'with half a line at either end',
+    (recording) => each(recording, (text) => text.slice(60) + text.slice(0, 60)),
+  ],
 ];
 
 const JSON_RECORDINGS = nonEmpty(
@@ -93,27 +124,37 @@ const JSON_RECORDINGS = nonEmpty(
 );
 
 describe('the logs of a real incident', () => {
-  it.each(recordings.map((recording) => [recording.name, recording] as const))('tell what was done: %s', (_name, recording) => {
-    const incident = toldPlainly(recording);
-    expect(leadersOf(incident)).toEqual(
-      recording.events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : [])),
-    );
-    expect(doneTo(incident).toSorted()).toEqual(trulyDone(recording).toSorted());
-    for (const { t, what, member, term } of recording.events.filter((event) => event.what !== 'disk-ok')) {
-      const limit = what === 'heal' ? HEARD_AGAIN : CLOSE;
-      const isTold = incident.events.some(
-        (event) =>
-          event.what === (what === 'restart' ? 'start' : what) &&
-          event.member === member &&
-          event.term === term &&
-          Math.abs(event.at - Date.parse(t)) < limit,
+  it.each(recordings.map((recording) => [recording.name, recording] as const))(
+    'tell what was done: %s',
+    (_name, recording) => {
+      const incident = toldPlainly(recording);
+      expect(leadersOf(incident)).toEqual(
+        recording.events.flatMap(({ what, term, member }) =>
+          what === 'leader' ? [`${term} ${member}`] : [],
+        ),
       );
-      expect(isTold, `${t} ${what} ${member}: ${linesOf(incident).join('; ')}`).toBe(true);
-    }
-  });
+      expect(doneTo(incident).toSorted()).toEqual(trulyDone(recording).toSorted());
+      for (const { t, what, member, term } of recording.events.filter(
+        (event) => event.what !== 'disk-ok',
+      )) {
+        const limit = what === 'heal' ? HEARD_AGAIN : CLOSE;
+        const isTold = incident.events.some(
+          (event) =>
+            event.what === (what === 'restart' ? 'start' : what) &&
+            event.member === member &&
+            event.term === term &&
+            Math.abs(event.at - Date.parse(t)) < limit,
+        );
+        expect(isTold, `${t} ${what} ${member}: ${linesOf(incident).join('; ')}`).toBe(true);
+      }
+    },
+  );
 
   it.each([...CHANGED, ...FORMS])('tell the same %s', (_name, form) => {
-    for (const recording of recordings) expect(linesOf(tellAll(form(recording))), recording.name).toEqual(linesOf(toldPlainly(recording)));
+    for (const recording of recordings)
+      expect(linesOf(tellAll(form(recording))), recording.name).toEqual(
+        linesOf(toldPlainly(recording)),
+      );
   });
 
   it.each([
@@ -146,15 +187,23 @@ describe('the logs of a real incident', () => {
 
   it('name the leader of before where the beginning is missing', () => {
     expect.hasAssertions();
-    for (const recording of recordings.filter(({ events }) => events.filter(({ what }) => what === 'leader').length > 1)) {
+    for (const recording of recordings.filter(
+      ({ events }) => events.filter(({ what }) => what === 'leader').length > 1,
+    )) {
       const second = recording.events.filter(({ what }) => what === 'leader')[1];
       const from = Date.parse(second?.t ?? '') - 1500;
       const late = each(recording, (text) => {
         const lines = text.split('\n');
-        const first = lines.findIndex((line) => Date.parse(/"ts":"([^"]+)/.exec(line)?.[1] ?? '') > from);
+        const first = lines.findIndex(
+          (line) => Date.parse(/"ts":"([^"]+)/.exec(line)?.[1] ?? '') > from,
+        );
         return first < 0 ? '' : lines.slice(first).join('\n');
       }).filter(({ bytes }) => bytes.length > 0);
-      if (late.length < 2 || recording.events.filter(({ what }) => what === 'kill').length === recording.members.length) continue;
+      if (
+        late.length < 2 ||
+        recording.events.filter(({ what }) => what === 'kill').length === recording.members.length
+      )
+        continue;
       // Without its start a member may have no name, and is called by its id.
       const named = leadersOf(tellAll(late)).map((leader) =>
         recording.members.reduce((text, { id, name }) => text.replace(id, name), leader),
@@ -169,13 +218,21 @@ describe('the logs of a real incident', () => {
       const shifted = each(recording, (text, member) =>
         member !== wrong
           ? text
-          : text.replace(/"ts":"([^"]+)"/g, (_all, time: string) => `"ts":"${new Date(Date.parse(time) + 3_600_000).toISOString()}"`),
+          : text.replace(
+              /"ts":"([^"]+)"/g,
+              (_all, time: string) =>
+                `"ts":"${new Date(Date.parse(time) + 3_600_000).toISOString()}"`,
+            ),
       );
       const incident = tellAll(shifted);
       expect(leadersOf(incident), recording.name).toEqual(leadersOf(toldPlainly(recording)));
-      expect(doneTo(incident).toSorted(), recording.name).toEqual(doneTo(toldPlainly(recording)).toSorted());
+      expect(doneTo(incident).toSorted(), recording.name).toEqual(
+        doneTo(toldPlainly(recording)).toSorted(),
+      );
       const clock = incident.clocks.find(({ member }) => member === wrong);
-      expect(Math.abs((clock?.shift ?? 0) + 3_600_000), recording.name).toBeLessThanOrEqual((clock?.doubt ?? 0) + 2);
+      expect(Math.abs((clock?.shift ?? 0) + 3_600_000), recording.name).toBeLessThanOrEqual(
+        (clock?.doubt ?? 0) + 2,
+      );
     }
   });
 });

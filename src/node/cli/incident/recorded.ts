@@ -28,12 +28,18 @@ export interface Recording {
 function readRecording(name: string): Recording {
   const folder = new URL(`${name}/`, FOLDER);
   // As the recorder writes it.
-  const truth = JSON.parse(readFileSync(new URL('truth.json', folder), 'utf8')) as Pick<Recording, 'version' | 'members' | 'events'>;
+  const truth = JSON.parse(readFileSync(new URL('truth.json', folder), 'utf8')) as Pick<
+    Recording,
+    'version' | 'members' | 'events'
+  >;
   const files = nonEmpty(
     readdirSync(folder).filter((file) => file.endsWith('.log')),
     `logs of ${name}`,
   );
-  const logs = files.map((file) => ({ member: file.slice(0, -'.log'.length), text: readFileSync(new URL(file, folder), 'utf8') }));
+  const logs = files.map((file) => ({
+    member: file.slice(0, -'.log'.length),
+    text: readFileSync(new URL(file, folder), 'utf8'),
+  }));
   return { name, version: truth.version, members: truth.members, events: truth.events, logs };
 }
 

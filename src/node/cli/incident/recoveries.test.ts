@@ -12,7 +12,11 @@ import { tellAll } from '#analysis/incident/testing/tell-all.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 
 function tell(name: string): Incident {
-  const text = gunzipSync(readFileSync(new URL(`../../../../testdata/incidents/recoveries/${name}.json.gz`, import.meta.url))).toString();
+  const text = gunzipSync(
+    readFileSync(
+      new URL(`../../../../testdata/incidents/recoveries/${name}.json.gz`, import.meta.url),
+    ),
+  ).toString();
   return tellAll(plainLogs(JSON.parse(text) as Pick<Recording, 'logs'>)); // as it was written
 }
 
@@ -22,15 +26,21 @@ function failureOf(incident: Incident): string | undefined {
 }
 
 const leadersOf = ({ events }: Incident): string =>
-  events.flatMap(({ what, member, term }) => (what === 'leader' ? `${member} ${term}` : [])).join(', ');
+  events
+    .flatMap(({ what, member, term }) => (what === 'leader' ? `${member} ${term}` : []))
+    .join(', ');
 
 const replaced = tell('replaced-3.4');
 const lifeOf = (name: string): string =>
-  replaced.events.flatMap(({ what, member }) => (member === name && what !== 'leader' ? what : [])).join(' ');
+  replaced.events
+    .flatMap(({ what, member }) => (member === name && what !== 'leader' ? what : []))
+    .join(' ');
 
 it('a member of 3.4 that is replaced under its name is one member', () => {
   expect(replaced.lanes).toHaveLength(3);
-  expect(lifeOf('etcd-2')).toBe('start kill start kill start stop member-remove member-add start kill');
+  expect(lifeOf('etcd-2')).toBe(
+    'start kill start kill start stop member-remove member-add start kill',
+  );
 });
 
 it('who is killed while it is frozen does not thaw', () => {
@@ -38,7 +48,9 @@ it('who is killed while it is frozen does not thaw', () => {
 });
 
 it('a part is played with the members, the leader and the faults that it begins with', () => {
-  const begins = replaced.events.filter(({ what }, at) => what === 'member-remove' || replaced.events[at - 1]?.what === 'member-add');
+  const begins = replaced.events.filter(
+    ({ what }, at) => what === 'member-remove' || replaced.events[at - 1]?.what === 'member-add',
+  );
   expect(begins).toHaveLength(2);
   for (const { at } of begins) {
     const part = resumed(replaced, at, Infinity);

@@ -1,7 +1,12 @@
 /** The scenario of an incident, with a seed by which it comes out: another member may be faster by chance. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
-import { SEEDS, writeScenario, type ScenarioNotes, type WrittenScenario } from '#analysis/incident/scenario.ts';
+import {
+  SEEDS,
+  writeScenario,
+  type ScenarioNotes,
+  type WrittenScenario,
+} from '#analysis/incident/scenario.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -12,10 +17,18 @@ const silent = (): void => undefined;
 /** What went otherwise than the scenario expects. */
 export function playedFailure(text: string): string | undefined {
   const { failure } = playScenarioSync(
-    { text, print: silent, output: silent, load: (file, script) => loadScenario(file, script, PROGRAMS), programs: PROGRAMS },
+    {
+      text,
+      print: silent,
+      output: silent,
+      load: (file, script) => loadScenario(file, script, PROGRAMS),
+      programs: PROGRAMS,
+    },
     createEtcdHost(),
   );
-  return failure === undefined ? undefined : `line ${failure.line}: ${failure.text}: ${failure.message}`;
+  return failure === undefined
+    ? undefined
+    : `line ${failure.line}: ${failure.text}: ${failure.message}`;
 }
 
 export function playableScenario(incident: Incident, notes: ScenarioNotes): WrittenScenario {

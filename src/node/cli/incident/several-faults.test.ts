@@ -16,39 +16,52 @@ import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const FOLDER = new URL('../../../../testdata/incidents/faults/', import.meta.url);
 
-const read = (file: string): Recording => JSON.parse(gunzipSync(readFileSync(new URL(file, FOLDER))).toString()) as Recording; // as it was written
+const read = (file: string): Recording =>
+  JSON.parse(gunzipSync(readFileSync(new URL(file, FOLDER))).toString()) as Recording; // as it was written
 
 const textOf = ({ what, member, term }: Omit<TrueEvent, 't'>): string =>
   `${what === 'restart' ? 'start' : what} ${member} ${term ?? ''}`.trim();
 
 /** A follower that was frozen, of which no log has a line. */
-const UNSEEN: Readonly<Record<string, readonly string[]>> = { 'majority-lost': ['freeze etcd-1', 'thaw etcd-1'] };
+const UNSEEN: Readonly<Record<string, readonly string[]>> = {
+  'majority-lost': ['freeze etcd-1', 'thaw etcd-1'],
+};
 
-describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))('the logs of $name', (recording) => {
-  const incident = tellAll(plainLogs(recording));
-  const done = recording.events.map(textOf).filter((text) => UNSEEN[recording.name]?.includes(text) !== true);
+describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))(
+  'the logs of $name',
+  (recording) => {
+    const incident = tellAll(plainLogs(recording));
+    const done = recording.events
+      .map(textOf)
+      .filter((text) => UNSEEN[recording.name]?.includes(text) !== true);
 
-  it('tell what was done, and nothing else', () => {
-    expect(incident.events.map(textOf).toSorted()).toEqual(done.toSorted());
-    expect(incident.successions.filter(({ cause }) => cause.type === 'silent')).toEqual([]);
-  });
+    it('tell what was done, and nothing else', () => {
+      expect(incident.events.map(textOf).toSorted()).toEqual(done.toSorted());
+      expect(incident.successions.filter(({ cause }) => cause.type === 'silent')).toEqual([]);
+    });
 
-  it('come to the same leaders in the simulated cluster', () => {
-    const scenario = playableScenario(incident, englishIncident.notes);
-    const text = scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
-    const leaders = [...text.replaceAll('default', 'etcd-1').matchAll(/"leader = (\S+) and term = (\d+) on/g)];
-    expect(
-      leaders.map(([, member, term]) => `leader ${member} ${term}`),
-      text,
-    ).toEqual(done.filter((one) => one.startsWith('leader')));
-  });
-});
+    it('come to the same leaders in the simulated cluster', () => {
+      const scenario = playableScenario(incident, englishIncident.notes);
+      const text =
+        scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
+      const leaders = [
+        ...text.replaceAll('default', 'etcd-1').matchAll(/"leader = (\S+) and term = (\d+) on/g),
+      ];
+      expect(
+        leaders.map(([, member, term]) => `leader ${member} ${term}`),
+        text,
+      ).toEqual(done.filter((one) => one.startsWith('leader')));
+    });
+  },
+);
 
 it('the log of one member suggests no cut where a leader handed over', () => {
   expect.hasAssertions();
   for (const log of plainLogs(read('rolling-restart.json.gz')))
     expect(
-      tellAll([log]).events.filter(({ what, member }) => what === 'cut' && /^etcd-[123]$/.test(member)),
+      tellAll([log]).events.filter(
+        ({ what, member }) => what === 'cut' && /^etcd-[123]$/.test(member),
+      ),
       log.name,
     ).toEqual([]);
 });
@@ -57,7 +70,9 @@ it('an hour of faults is told in full, and is shown and played in parts', () => 
   const recording = read('many-faults.json.gz');
   const later = (text: string, round: number): string =>
     text
-      .replace(/(?<="ts":")[^"]+/g, (time) => new Date(Date.parse(time) + round * 180_000).toISOString())
+      .replace(/(?<="ts":")[^"]+/g, (time) =>
+        new Date(Date.parse(time) + round * 180_000).toISOString(),
+      )
       .replace(/(?<=term:? )\d+/g, (term) => String(Number(term) + round * 6));
   const logs = recording.logs.map(({ member, text }) => ({
     member,
@@ -69,14 +84,21 @@ it('an hour of faults is told in full, and is shown and played in parts', () => 
   const parts = partBegins(incident).map((_, part) => partOf(incident, part));
   expect(parts).toHaveLength(3);
   expect(parts.flatMap(({ events }) => events)).toEqual(incident.events);
-  expect(playableScenario(playedPart(incident, 2), englishIncident.notes)).toMatchObject({ type: 'ok' });
+  expect(playableScenario(playedPart(incident, 2), englishIncident.notes)).toMatchObject({
+    type: 'ok',
+  });
 });
 
 it('a member that is replaced under its name is played', () => {
   const recording = read('rolling-restart.json.gz');
-  const logs = recording.logs.map(({ member, text }) => ({ member, text: text.replaceAll('etcd-4', 'etcd-2') }));
+  const logs = recording.logs.map(({ member, text }) => ({
+    member,
+    text: text.replaceAll('etcd-4', 'etcd-2'),
+  }));
   const incident = tellAll(plainLogs({ ...recording, logs }));
   expect(incident.initial).toHaveLength(3);
   const scenario = playableScenario(incident, englishIncident.notes);
-  expect(scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason)).toContain('play start etcd-2');
+  expect(
+    scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason),
+  ).toContain('play start etcd-2');
 });

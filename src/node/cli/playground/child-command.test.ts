@@ -11,10 +11,17 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'child-command-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-beforeEach((context) => skipIfMissing(context, { isMissing: process.platform === 'win32', skipReason: 'Windows has no sh or signals' }));
+beforeEach((context) =>
+  skipIfMissing(context, {
+    isMissing: process.platform === 'win32',
+    skipReason: 'Windows has no sh or signals',
+  }),
+);
 
 /** Returns a shell command that stays connected for as long as it runs. */
-async function grandchild(setup = ''): Promise<{ line: string; started: Promise<Socket>; ended: Promise<unknown> }> {
+async function grandchild(
+  setup = '',
+): Promise<{ line: string; started: Promise<Socket>; ended: Promise<unknown> }> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
@@ -58,12 +65,25 @@ describe('the processes of a command', () => {
 describe('etcd-playground --headless', () => {
   const crash = join(folder, 'crash.cjs');
   beforeAll(() => {
-    execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', folder, 'etcd-playground']);
+    execFileSync(process.execPath, [
+      'tools/package/bundle-commands.mjs',
+      folder,
+      'etcd-playground',
+    ]);
     writeFileSync(crash, "process.on('SIGUSR2', () => { throw new Error('crash'); });");
   });
 
   function start(...args: readonly string[]) {
-    const program = ['-r', crash, join(folder, 'etcd-playground.mjs'), '--headless', '--nodes', '1', '--client-port', '0'];
+    const program = [
+      '-r',
+      crash,
+      join(folder, 'etcd-playground.mjs'),
+      '--headless',
+      '--nodes',
+      '1',
+      '--client-port',
+      '0',
+    ];
     const child = spawn(process.execPath, [...program, ...args]);
     onTestFinished(() => void child.kill());
     return { child, code: once(child, 'exit').then(([code]) => code as number) };
@@ -74,14 +94,17 @@ describe('etcd-playground --headless', () => {
     ['SIGTERM', 143],
     ['SIGHUP', 129],
     ['SIGUSR2', 1],
-  ] as const)('ends the process tree on %s and exits with %d, although the command exits with 0', async (signal, expected) => {
-    const { line, started, ended } = await grandchild();
-    const { child, code } = start('--', 'sh', '-c', `trap 'exit 0' TERM; ${line} & wait`);
-    await started;
-    child.kill(signal);
-    expect(await code).toBe(expected);
-    await ended;
-  });
+  ] as const)(
+    'ends the process tree on %s and exits with %d, although the command exits with 0',
+    async (signal, expected) => {
+      const { line, started, ended } = await grandchild();
+      const { child, code } = start('--', 'sh', '-c', `trap 'exit 0' TERM; ${line} & wait`);
+      await started;
+      child.kill(signal);
+      expect(await code).toBe(expected);
+      await ended;
+    },
+  );
 
   it('saves the run and exits with 141 when its output is closed', async () => {
     const saved = join(folder, 'saved.play');
@@ -92,7 +115,10 @@ describe('etcd-playground --headless', () => {
   });
 
   it('exits with 1 when the trace cannot be written', async (context) => {
-    skipIfMissing(context, { isMissing: !existsSync('/dev/full'), skipReason: 'there is no /dev/full' });
+    skipIfMissing(context, {
+      isMissing: !existsSync('/dev/full'),
+      skipReason: 'there is no /dev/full',
+    });
     expect(await start('--trace', '/dev/full', '--', 'sleep', '3000').code).toBe(1);
   });
 });

@@ -21,7 +21,8 @@ export interface ChildCommand {
 }
 
 /** Returns the exit code that a shell reports for a process that a signal ended. */
-export const signalExitCode = (signal: NodeJS.Signals): number => SIGNAL_BASE + constants.signals[signal];
+export const signalExitCode = (signal: NodeJS.Signals): number =>
+  SIGNAL_BASE + constants.signals[signal];
 
 /** Starts a command with the cluster's endpoints in its environment. */
 export function runCommand(
@@ -30,7 +31,12 @@ export function runCommand(
   graceMillis = GRACE_MILLIS,
 ): ChildCommand {
   const marker = newTreeMarker();
-  const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join(','), [marker]: '1' };
+  const env = {
+    ...process.env,
+    ETCDCTL_API: '3',
+    ETCDCTL_ENDPOINTS: endpoints.join(','),
+    [marker]: '1',
+  };
   const child = spawn(program, args, { stdio: 'inherit', env });
   const done = new Promise<number>((resolve) => {
     child.on('error', (error) => {
@@ -42,13 +48,15 @@ export function runCommand(
   function* terminate(): Generator<number, void> {
     const pid = child.exitCode === null && child.signalCode === null ? child.pid : undefined;
     if (process.platform !== 'win32') yield* endTree(marker, pid, graceMillis);
-    else if (pid !== undefined) spawn.sync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
+    else if (pid !== undefined)
+      spawn.sync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
     // In case the system could not list its processes.
     if (pid !== undefined) child.kill('SIGKILL');
   }
   // After an uncaught exception, only synchronous code still runs.
   const onExit = (): void => {
-    for (const millis of terminate()) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, millis);
+    for (const millis of terminate())
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, millis);
   };
   process.once('exit', onExit);
   return {

@@ -48,7 +48,14 @@ describe.each(['--save', '--trace'])('the file of %s', (flag) => {
   const file = (): string => join(folder, 'exported');
 
   it('comes with a warning if a client sent a password', async () => {
-    await run(flag, file(), '--', process.execPath, '-e', PUT.replace('kv/put', 'auth/authenticate'));
+    await run(
+      flag,
+      file(),
+      '--',
+      process.execPath,
+      '-e',
+      PUT.replace('kv/put', 'auth/authenticate'),
+    );
     expect(said).toContain(`Warning: ${file()} contains credentials`);
   });
 
@@ -64,16 +71,40 @@ describe('the exit code of a headless cluster', () => {
     expect(await run('--save', saved, '--', process.execPath, '-e', PUT)).toBe(3);
     const trace = /trace sha256 (\w+)/.exec(said)?.[1];
     const again = playScenarioSync(
-      { text: readFileSync(saved, 'utf8'), programs: PROGRAMS, print: () => undefined, output: () => undefined },
+      {
+        text: readFileSync(saved, 'utf8'),
+        programs: PROGRAMS,
+        print: () => undefined,
+        output: () => undefined,
+      },
       createEtcdHost(),
     );
-    expect([again.failure, again.sim.traceHash().hash, again.sim.core.slots[0]?.status?.revision]).toEqual([undefined, trace, 2]);
+    expect([
+      again.failure,
+      again.sim.traceHash().hash,
+      again.sim.core.slots[0]?.status?.revision,
+    ]).toEqual([undefined, trace, 2]);
   });
 
   it('is that of an npm script, which Windows starts through a .cmd shim', async () => {
     script('package.json', JSON.stringify({ scripts: { test: 'node check.mjs' } }));
-    script('check.mjs', "process.exit(process.argv[2] === 'two words' && process.env.ETCDCTL_ENDPOINTS ? 5 : 6)");
-    expect(await run('--', 'npm', 'test', '--silent', '--no-update-notifier', '--prefix', folder, '--', 'two words')).toBe(5);
+    script(
+      'check.mjs',
+      "process.exit(process.argv[2] === 'two words' && process.env.ETCDCTL_ENDPOINTS ? 5 : 6)",
+    );
+    expect(
+      await run(
+        '--',
+        'npm',
+        'test',
+        '--silent',
+        '--no-update-notifier',
+        '--prefix',
+        folder,
+        '--',
+        'two words',
+      ),
+    ).toBe(5);
   });
 
   it('is 1 if a line of the file fails, which ends the command', async () => {
@@ -83,15 +114,39 @@ describe('the exit code of a headless cluster', () => {
   });
 
   it.each([
-    [1, `play until 'key "cue" = "go"' --within 1h\nplay kill leader`, 'still waiting for its condition'],
+    [
+      1,
+      `play until 'key "cue" = "go"' --within 1h\nplay kill leader`,
+      'still waiting for its condition',
+    ],
     [1, 'until false; do\n  sleep 1\ndone\nplay kill leader', 'still waiting for its condition'],
     [1, '@1ms until false; do sleep 1; done', 'still waiting for its condition'],
-    [1, 'while ! etcdctl get cue | grep -q go; do sleep 1; done', 'still waiting for its condition'],
-    [1, 'while true; do\n  etcdctl get cue | grep -q go && break\n  sleep 1\ndone', 'still waiting for its condition'],
+    [
+      1,
+      'while ! etcdctl get cue | grep -q go; do sleep 1; done',
+      'still waiting for its condition',
+    ],
+    [
+      1,
+      'while true; do\n  etcdctl get cue | grep -q go && break\n  sleep 1\ndone',
+      'still waiting for its condition',
+    ],
     [1, 'etcdctl watch cue | head -1\nplay kill leader', 'still waiting for its condition'],
-    [1, `&job sh -c 'sleep 3000; until false; do sleep 1; done'`, 'still waiting for its condition'],
-    [0, `&job sh -c 'sleep 3000; play kill leader'\netcdctl version\nexpect version`, 'Warning: the run ended at this line'],
-    [0, 'while true; do sleep 3000; play kill leader; play until leader; done', 'Warning: the run ended at this line'],
+    [
+      1,
+      `&job sh -c 'sleep 3000; until false; do sleep 1; done'`,
+      'still waiting for its condition',
+    ],
+    [
+      0,
+      `&job sh -c 'sleep 3000; play kill leader'\netcdctl version\nexpect version`,
+      'Warning: the run ended at this line',
+    ],
+    [
+      0,
+      'while true; do sleep 3000; play kill leader; play until leader; done',
+      'Warning: the run ended at this line',
+    ],
     [0, '@3000s until false; do sleep 1; done', 'Warning: the run ended at this line'],
     [1, 'sleep 3000\netcdctl get a\nexpect b', 'before the expectation on line 4 was checked'],
     [0, '@3000s play kill leader\nplay until leader', 'Warning: the run ended at this line'],
@@ -122,12 +177,15 @@ describe('the exit code of a headless cluster', () => {
     await new Promise((resolve) => taken.close(resolve));
   });
 
-  it.each(['--trace', '--save'])('is 1 at once where the file of %s cannot be written', async (flag) => {
-    for (const file of [join(folder, 'missing', 'file'), folder]) {
-      expect(await run(flag, file)).toBe(1);
-      expect(said).toContain(`cannot write ${file}:`);
-    }
-  });
+  it.each(['--trace', '--save'])(
+    'is 1 at once where the file of %s cannot be written',
+    async (flag) => {
+      for (const file of [join(folder, 'missing', 'file'), folder]) {
+        expect(await run(flag, file)).toBe(1);
+        expect(said).toContain(`cannot write ${file}:`);
+      }
+    },
+  );
 
   it('is 1 for a file that cannot be read, and 127 for a command that is not there', async () => {
     expect(await run(join(folder, 'nothing.play'))).toBe(1);
@@ -142,7 +200,13 @@ describe('--client-port with a scenario file', () => {
   /** The last expectation fails, which ends the run at a fixed virtual time, so that its hash is reproducible. */
   async function hashOf(lines: string, port: number): Promise<string | undefined> {
     said = '';
-    expect(await run('--client-port', String(port), script('ports.play', `${lines}\necho\nexpect the end\n`))).toBe(1);
+    expect(
+      await run(
+        '--client-port',
+        String(port),
+        script('ports.play', `${lines}\necho\nexpect the end\n`),
+      ),
+    ).toBe(1);
     expect(said).toContain('expected "the end"');
     return /trace sha256 (\w+)/.exec(said)?.[1];
   }
@@ -150,12 +214,16 @@ describe('--client-port with a scenario file', () => {
     `play new --seed 7 ${flags}\nplay until leader\netcdctl --endpoints=localhost:${port} member list\nexpect localhost:${port}`;
 
   it('does not change a run that uses the default addresses', async () => {
-    expect(await hashOf(listing(2379), await freeClientPort(1))).toBe(await hashOf(listing(2379), 0));
+    expect(await hashOf(listing(2379), await freeClientPort(1))).toBe(
+      await hashOf(listing(2379), 0),
+    );
   });
 
   it('gives the members the ports of the host if the file names them', async () => {
     const port = await freeClientPort(1);
-    expect(await hashOf(listing(port), port)).toBe(await hashOf(listing(port, `--client-port ${port}`), 0));
+    expect(await hashOf(listing(port), port)).toBe(
+      await hashOf(listing(port, `--client-port ${port}`), 0),
+    );
   });
 
   it('keeps the ports of a file that was saved with overlapping ones', async () => {
@@ -167,8 +235,12 @@ describe('--client-port with a scenario file', () => {
 
 it('refuses to save a scenario that exceeds the limits of the reader', () => {
   expect(whyUnreadable('é'.repeat(32 * 1024 * 1024))).toBeUndefined();
-  expect(whyUnreadable('a'.repeat(32 * 1024 * 1024 + 1))).toBe('a line can have at most 33554432 characters');
-  expect(whyUnreadable('é'.repeat(32 * 1024 * 1024 + 1))).toBe('a scenario file can have at most 64 MiB');
+  expect(whyUnreadable('a'.repeat(32 * 1024 * 1024 + 1))).toBe(
+    'a line can have at most 33554432 characters',
+  );
+  expect(whyUnreadable('é'.repeat(32 * 1024 * 1024 + 1))).toBe(
+    'a scenario file can have at most 64 MiB',
+  );
   expect(whyUnreadable('\n'.repeat(99_999))).toBeUndefined();
   expect(whyUnreadable('\n'.repeat(100_000))).toBe('a scenario file can have at most 100000 lines');
 });

@@ -1,10 +1,23 @@
 /** `etcd-playground --headless`: the cluster, what is printed of it, the command beside it, and the exit code. */
 
-import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  openSync,
+  existsSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { runCommand, signalExitCode, type ChildCommand } from '#node/cli/playground/child-command.ts';
+import {
+  runCommand,
+  signalExitCode,
+  type ChildCommand,
+} from '#node/cli/playground/child-command.ts';
 import { onInterruption } from '#node/cli/playground/interruption.ts';
 import { reportRun } from '#node/cli/playground/run-report.ts';
 import { FILE_BYTES_MAX } from '#base/files/problem.ts';
@@ -35,10 +48,13 @@ function isWritable(file: string | undefined): boolean {
     if (existsSync(file)) closeSync(openSync(file, 'a'));
     else accessSync(`${dirname(file)}/`, constants.W_OK);
     // Windows can open a directory for appending.
-    if (statSync(file, { throwIfNoEntry: false })?.isDirectory() === true) throw new Error('it is a directory');
+    if (statSync(file, { throwIfNoEntry: false })?.isDirectory() === true)
+      throw new Error('it is a directory');
     return true;
   } catch (error) {
-    console.error(`cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(
+      `cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`,
+    );
     return false;
   }
 }
@@ -47,14 +63,19 @@ function isWritable(file: string | undefined): boolean {
  * Applies `--client-port` to the host's ports only. The exception is a scenario that names those ports: its commands
  * run inside the simulation, so the simulated members must have the same ports.
  */
-async function choosePorts({ cluster: given }: HeadlessArguments, text: string): Promise<Pick<HeadlessSetup, 'cluster' | 'hostPort'>> {
+async function choosePorts(
+  { cluster: given }: HeadlessArguments,
+  text: string,
+): Promise<Pick<HeadlessSetup, 'cluster' | 'hostPort'>> {
   const { clientPort, ...cluster } = given;
   if (clientPort === undefined) return { cluster };
   if (clientPort === 0) return { cluster, hostPort: await freeClientPort(HOST_PORTS_MAX) };
   // A file saved with a different --client-port names its own ports, which may overlap the host's.
   const saved = Number(/^play new .*--client-port[ =](\d+)/m.exec(text)?.[1] ?? clientPort);
   const own = saved === clientPort ? [] : hostPortsFrom(saved);
-  const namesHostPorts = hostPortsFrom(clientPort).some((port) => !own.includes(port) && new RegExp(`\\b${port}\\b`).test(text));
+  const namesHostPorts = hostPortsFrom(clientPort).some(
+    (port) => !own.includes(port) && new RegExp(`\\b${port}\\b`).test(text),
+  );
   return { cluster: namesHostPorts ? given : cluster, hostPort: clientPort };
 }
 
@@ -64,7 +85,8 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
   const ports = await choosePorts(given, text);
   const descriptor = given.trace === undefined ? undefined : openSync(given.trace, 'w');
   // What the command beside it prints stands alone on standard output.
-  const print = (said: string): void => void (given.command.length > 0 ? process.stderr : process.stdout).write(said);
+  const print = (said: string): void =>
+    void (given.command.length > 0 ? process.stderr : process.stdout).write(said);
   const exports = [given.trace, given.save].filter((file) => file !== undefined);
   const sensitive = new SensitiveContent();
   const cluster = new HeadlessCluster({
@@ -73,8 +95,12 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     ...ports,
     print,
     // `play script` prints the recording.
-    ...(given.save !== undefined || /\bplay\s+script\b/.test(text) ? { recordedBytesMax: FILE_BYTES_MAX } : {}),
-    ...(descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } }),
+    ...(given.save !== undefined || /\bplay\s+script\b/.test(text)
+      ? { recordedBytesMax: FILE_BYTES_MAX }
+      : {}),
+    ...(descriptor === undefined
+      ? {}
+      : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } }),
   });
   const interruption = onInterruption(() => cluster.stop());
   let code: number | undefined;
@@ -83,7 +109,9 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
   const start = async (): Promise<void> => {
     if (!(await cluster.ready()) || isOver) return;
     const endpoints = cluster.endpoints;
-    print(`A cluster of ${endpoints.length} serves clients:\n  etcdctl --endpoints=${endpoints.join(',')} put hello world\n`);
+    print(
+      `A cluster of ${endpoints.length} serves clients:\n  etcdctl --endpoints=${endpoints.join(',')} put hello world\n`,
+    );
     if (given.command.length === 0) return;
     beside = runCommand(given.command, endpoints);
     code = await beside.done;
@@ -93,13 +121,16 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
   try {
     const end = await cluster.play(() => {
       if (given.file !== undefined)
-        print(`${given.file} is done; the cluster goes on${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`);
+        print(
+          `${given.file} is done; the cluster goes on${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`,
+        );
     });
     isOver = true;
     const wasEnded = code === undefined && end.failure !== undefined;
     const signal = interruption.signal();
     // The terminal sent Ctrl-C to the command too. Let it react before it gets SIGTERM.
-    if (signal === 'SIGINT' && beside !== undefined) await Promise.race([beside.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
+    if (signal === 'SIGINT' && beside !== undefined)
+      await Promise.race([beside.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
     await beside?.end();
     beside = undefined;
     // The exit code of a command that was killed here does not count.
@@ -114,7 +145,9 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     isOver = true;
     await beside?.end();
     await interruption.dispose();
-    if (sensitive.found.length > 0) for (const file of exports.filter(existsSync)) console.error(sensitiveWarning(file, sensitive.found));
+    if (sensitive.found.length > 0)
+      for (const file of exports.filter(existsSync))
+        console.error(sensitiveWarning(file, sensitive.found));
     if (descriptor !== undefined) closeSync(descriptor);
   }
 }

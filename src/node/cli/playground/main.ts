@@ -17,7 +17,11 @@ function version(): string {
   return (JSON.parse(text) as { readonly version: string }).version; // our own package.json
 }
 
-const BUILT: PageSource = { openFiles: () => builtFiles(join(packageFolder(), 'dist')), loopback: '127.0.0.1', port: 5170 };
+const BUILT: PageSource = {
+  openFiles: () => builtFiles(join(packageFolder(), 'dist')),
+  loopback: '127.0.0.1',
+  port: 5170,
+};
 
 /** @returns the exit code */
 export async function main(args: readonly string[], page: PageSource = BUILT): Promise<number> {

@@ -6,5 +6,7 @@ it('finds the package above a source folder', () => {
 });
 
 it('stops at the root of the file system', () => {
-  expect(() => findPackageFolder(import.meta.dirname, () => false)).toThrow('There is no package.json in or above');
+  expect(() => findPackageFolder(import.meta.dirname, () => false)).toThrow(
+    'There is no package.json in or above',
+  );
 });

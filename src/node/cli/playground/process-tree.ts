@@ -26,10 +26,18 @@ function readProc(pid: string, file: string): string {
   }
 }
 
-function statOf(pid: string): { readonly isAlive: boolean; readonly parent: number; readonly startedAt: number } {
+function statOf(pid: string): {
+  readonly isAlive: boolean;
+  readonly parent: number;
+  readonly startedAt: number;
+} {
   // The fields follow the program's name, which may contain spaces and parentheses. See proc(5).
   const fields = readProc(pid, 'stat').split(') ').at(-1)?.split(' ') ?? [];
-  return { isAlive: fields.length > 1 && fields[0] !== 'Z', parent: Number(fields[1]), startedAt: Number(fields[19]) };
+  return {
+    isAlive: fields.length > 1 && fields[0] !== 'Z',
+    parent: Number(fields[1]),
+    startedAt: Number(fields[19]),
+  };
 }
 
 function listFromProc(marker: string): readonly ProcessEntry[] {
@@ -38,17 +46,24 @@ function listFromProc(marker: string): readonly ProcessEntry[] {
     .filter((name) => /^\d+$/.test(name))
     .flatMap((pid) => {
       const { isAlive, parent, startedAt } = statOf(pid);
-      return isAlive && startedAt >= since ? { pid: Number(pid), parent, isMarked: readProc(pid, 'environ').includes(marker) } : [];
+      return isAlive && startedAt >= since
+        ? { pid: Number(pid), parent, isMarked: readProc(pid, 'environ').includes(marker) }
+        : [];
     });
 }
 
 function listFromPs(marker: string): readonly ProcessEntry[] {
   const withEnvironment = process.platform === 'darwin' ? '-E' : '-e';
   const columns = ['pid=', 'ppid=', 'stat=', 'command='].flatMap((column) => ['-o', column]);
-  const { stdout, error } = spawnSync('ps', ['-axww', withEnvironment, ...columns], { encoding: 'latin1', maxBuffer: Infinity });
+  const { stdout, error } = spawnSync('ps', ['-axww', withEnvironment, ...columns], {
+    encoding: 'latin1',
+    maxBuffer: Infinity,
+  });
   return (error === undefined ? stdout : '').split('\n').flatMap((line) => {
     const [, pid, parent] = /^ *(\d+) +(\d+) +[^Z ]/.exec(line) ?? [];
-    return pid === undefined ? [] : { pid: Number(pid), parent: Number(parent), isMarked: line.includes(marker) };
+    return pid === undefined
+      ? []
+      : { pid: Number(pid), parent: Number(parent), isMarked: line.includes(marker) };
   });
 }
 
@@ -68,8 +83,11 @@ export const newTreeMarker = (): string => `ETCD_PLAYGROUND_${randomUUID().repla
 /** Returns the running processes that are marked or already known, with their descendants. */
 function findTree(marker: string, known: ReadonlySet<number>): ReadonlySet<number> {
   const all = process.platform === 'linux' ? listFromProc(marker) : listFromPs(marker);
-  const tree = new Set(all.filter(({ pid, isMarked }) => isMarked || known.has(pid)).map(({ pid }) => pid));
-  for (const member of tree) for (const { pid, parent } of all) if (parent === member) tree.add(pid);
+  const tree = new Set(
+    all.filter(({ pid, isMarked }) => isMarked || known.has(pid)).map(({ pid }) => pid),
+  );
+  for (const member of tree)
+    for (const { pid, parent } of all) if (parent === member) tree.add(pid);
   return tree;
 }
 
@@ -78,7 +96,11 @@ function findTree(marker: string, known: ReadonlySet<number>): ReadonlySet<numbe
  * sleep, so that it can also run in an `exit` handler.
  * @param root the command itself, if it is still running
  */
-export function* endTree(marker: string, root: number | undefined, graceMillis: number): Generator<number, void> {
+export function* endTree(
+  marker: string,
+  root: number | undefined,
+  graceMillis: number,
+): Generator<number, void> {
   let tree = findTree(marker, new Set(root === undefined ? [] : [root]));
   send(tree, 'SIGTERM');
   const deadline = performance.now() + graceMillis;

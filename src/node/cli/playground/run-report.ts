@@ -15,19 +15,32 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function isExpectation(line: string): boolean {
   const parsed = parseScenarioLine(line);
-  return parsed.type === 'line' && (parsed.body.type === 'expect' || parsed.body.type === 'expect-exit');
+  return (
+    parsed.type === 'line' && (parsed.body.type === 'expect' || parsed.body.type === 'expect-exit')
+  );
 }
 
 /** Prints where the scenario stopped. Returns true if the rest of it was merely scheduled for later. */
-function reportUnfinished(file: string, text: string, { line, nextLine, isWaitingForCondition }: ScenarioProgress): boolean {
+function reportUnfinished(
+  file: string,
+  text: string,
+  { line, nextLine, isWaitingForCondition }: ScenarioProgress,
+): boolean {
   const lines = text.split(/\r?\n/);
   const current = lines[line - 1]?.trim() ?? '';
   const expectation = lines.slice(nextLine - 1).findIndex(isExpectation);
   const problems = [
-    ...(isWaitingForCondition ? ['The run ended while this line was still waiting for its condition.'] : []),
-    ...(expectation === -1 ? [] : [`The run ended before the expectation on line ${nextLine + expectation} was checked.`]),
+    ...(isWaitingForCondition
+      ? ['The run ended while this line was still waiting for its condition.']
+      : []),
+    ...(expectation === -1
+      ? []
+      : [`The run ended before the expectation on line ${nextLine + expectation} was checked.`]),
   ];
-  const messages = problems.length > 0 ? problems : ['Warning: the run ended at this line, so the rest of the scenario did not run.'];
+  const messages =
+    problems.length > 0
+      ? problems
+      : ['Warning: the run ended at this line, so the rest of the scenario did not run.'];
   console.error([`${file}:${line}: ${current}`, ...messages].join('\n  '));
   return problems.length === 0;
 }
@@ -51,12 +64,18 @@ export function reportRun(
   { failure, unfinished, violations, sim, instants }: HeadlessEnd,
   print: (text: string) => void,
 ): boolean {
-  if (failure !== undefined) console.error(`${file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`);
-  const isComplete = file === undefined || unfinished === undefined || reportUnfinished(file, text, unfinished);
+  if (failure !== undefined)
+    console.error(
+      `${file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`,
+    );
+  const isComplete =
+    file === undefined || unfinished === undefined || reportUnfinished(file, text, unfinished);
   for (const name of violations) console.error(`violated: ${name}`);
   if (sim !== undefined) print(`trace sha256 ${sim.traceHash().hash}\n`);
   const isSaved = save === undefined || (sim !== undefined && saveRun(save, sim));
   if (save !== undefined && isSaved && instants > STEPS_MAX)
-    console.error(`Warning: ${save} is too long for the page and for "play load". Replay it with --headless or "npm run scenario".`);
+    console.error(
+      `Warning: ${save} is too long for the page and for "play load". Replay it with --headless or "npm run scenario".`,
+    );
   return failure === undefined && violations.length === 0 && isComplete && isSaved;
 }

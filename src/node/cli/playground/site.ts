@@ -35,7 +35,9 @@ function addressesOf(host: string, port: number, loopback: string): readonly str
     ? [
         '127.0.0.1',
         ...Object.values(networkInterfaces()).flatMap((each = []) =>
-          each.filter(({ family, internal }) => family === 'IPv4' && !internal).map(({ address }) => address),
+          each
+            .filter(({ family, internal }) => family === 'IPv4' && !internal)
+            .map(({ address }) => address),
         ),
       ]
     : [host.includes(':') ? `[${host}]` : host];
@@ -56,23 +58,36 @@ function printPortFailure(port: number, error: Error): void {
 }
 
 function printRefusedPorts(ports: readonly number[]): void {
-  console.log(`The page asked for ports that do not match --client-port: ${ports.join(', ')}. Open the address printed above.`);
+  console.log(
+    `The page asked for ports that do not match --client-port: ${ports.join(', ')}. Open the address printed above.`,
+  );
 }
 
 const stopped = (): Promise<void> =>
   new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve());
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+      process.once(signal, () => resolve());
   });
 
 /** What the command line says of a cluster, as a page would. @throws Error if a file cannot be read */
-function queryOf(endpoints: readonly string[], { cacert, cert, key, user = '', password = '' }: SiteArguments['access'] = {}): AttachQuery {
+function queryOf(
+  endpoints: readonly string[],
+  { cacert, cert, key, user = '', password = '' }: SiteArguments['access'] = {},
+): AttachQuery {
   const read = (file: string | undefined): string => {
     if (file === undefined) return '';
     const text = readFileSync(file, 'utf8');
     if (text === '') throw new Error(`${file} is empty`);
     return text;
   };
-  return { endpoints: endpoints.join(','), user, password, ca: read(cacert), cert: read(cert), key: read(key) };
+  return {
+    endpoints: endpoints.join(','),
+    user,
+    password,
+    ca: read(cacert),
+    cert: read(cert),
+    key: read(key),
+  };
 }
 
 /** @throws Error if something is no certificate or key */
@@ -82,7 +97,10 @@ function readerFor(query: AttachQuery, mayWrite: boolean): RealClusterReader {
 }
 
 /** What the user can do with the page. */
-function introduction({ attach, write }: SiteArguments, hasClientPorts: boolean): readonly string[] {
+function introduction(
+  { attach, write }: SiteArguments,
+  hasClientPorts: boolean,
+): readonly string[] {
   if (attach !== undefined)
     return [
       `It shows the real cluster at ${attach.join(', ')}, and changes ${write ? 'it when you agree to a command' : 'nothing there'}.`,
@@ -95,32 +113,53 @@ function introduction({ attach, write }: SiteArguments, hasClientPorts: boolean)
   ];
 }
 
-export async function runSite(given: SiteArguments, { openFiles, loopback, port }: PageSource, version: string): Promise<number> {
+export async function runSite(
+  given: SiteArguments,
+  { openFiles, loopback, port }: PageSource,
+  version: string,
+): Promise<number> {
   const wanted = given.port ?? port;
   // A copy of a real cluster keeps off the usual ports: that cluster may have them, and its clients dial them.
   const wantedClientPort = given.clientPort ?? (given.attach === undefined ? undefined : 0);
-  const clientPort = wantedClientPort === 0 ? await freeClientPort(HOST_PORTS_MAX) : wantedClientPort;
+  const clientPort =
+    wantedClientPort === 0 ? await freeClientPort(HOST_PORTS_MAX) : wantedClientPort;
   const events = { opened: printPorts, failed: printPortFailure, refused: printRefusedPorts };
   const connection = new PageConnection(events, clientPort ?? DEFAULT_HOST_PORT);
   const readerOf = (query: AttachQuery): RealClusterReader => readerFor(query, given.write);
   const attached = new AttachedAnswers({ secret: connection.secret, readerOf });
   let secret: string | undefined;
   try {
-    secret = given.attach === undefined ? undefined : attached.add(readerOf(queryOf(given.attach, given.access)));
+    secret =
+      given.attach === undefined
+        ? undefined
+        : attached.add(readerOf(queryOf(given.attach, given.access)));
   } catch (error) {
     console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
     return 1;
   }
   let site: ServedSite;
   try {
-    site = await serveSite(openFiles, given.host, wanted, (...asked) => connection.upgrade(...asked), attached.answer);
+    site = await serveSite(
+      openFiles,
+      given.host,
+      wanted,
+      (...asked) => connection.upgrade(...asked),
+      attached.answer,
+    );
   } catch (error) {
-    console.error(`etcd-playground: cannot serve at ${given.host}:${wanted}: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(
+      `etcd-playground: cannot serve at ${given.host}:${wanted}: ${error instanceof Error ? error.message : String(error)}`,
+    );
     return 1;
   }
-  if (wanted !== 0 && site.port !== wanted) console.log(`Port ${wanted} is taken; ${site.port} is the next free one.`);
+  if (wanted !== 0 && site.port !== wanted)
+    console.log(`Port ${wanted} is taken; ${site.port} is the next free one.`);
   const [plain = '', ...others] = addressesOf(given.host, site.port, loopback);
-  const query = Object.entries({ attached: secret, clients: connection.secret, 'client-port': clientPort })
+  const query = Object.entries({
+    attached: secret,
+    clients: connection.secret,
+    'client-port': clientPort,
+  })
     .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
     .join('&');
   // Only a page on this machine has the client ports.
@@ -136,7 +175,10 @@ export async function runSite(given: SiteArguments, { openFiles, loopback, port 
       address,
     ].join('\n'),
   );
-  if (given.open) await open(address).catch(() => console.log('No browser could be opened: open the address yourself.'));
+  if (given.open)
+    await open(address).catch(() =>
+      console.log('No browser could be opened: open the address yourself.'),
+    );
   await done;
   await connection.close();
   await site.close();

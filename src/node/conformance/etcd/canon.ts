@@ -26,11 +26,15 @@ const BLANK_BEHIND = /("(?:[^"\\]|\\\\.)*")|([,:]) +(?=["{\\[0-9tfn-])/g;
  */
 export const withoutBlanks = (text: string): string =>
   text.replace(/^\{".*\}[ \t]*$/gm, (line) =>
-    line.replace(BLANK_BEHIND, (_, quoted?: string, separator?: string) => quoted ?? separator ?? ''),
+    line.replace(
+      BLANK_BEHIND,
+      (_, quoted?: string, separator?: string) => quoted ?? separator ?? '',
+    ),
   );
 
 /** The client library's own log lines are no part of what etcdctl says. */
-export const withoutClientLog = (text: string): string => text.replace(/^\{"level":"(?:warn|info)".*\n?/gm, '');
+export const withoutClientLog = (text: string): string =>
+  text.replace(/^\{"level":"(?:warn|info)".*\n?/gm, '');
 
 function sortLines(text: string): string {
   const isWhole = text.endsWith('\n');
@@ -48,20 +52,26 @@ function sortMembers(text: string): string {
   );
   const lines = named.split('\n');
   const rows = lines.flatMap((line, i) => (MEMBER_ROW.test(line) ? [i] : []));
-  const sorted = rows.map((i) => lines[i] ?? '').sort((a, b) => (withoutId(a) < withoutId(b) ? -1 : 1));
+  const sorted = rows
+    .map((i) => lines[i] ?? '')
+    .sort((a, b) => (withoutId(a) < withoutId(b) ? -1 : 1));
   for (const [k, i] of rows.entries()) lines[i] = sorted[k] ?? '';
   return overJson(lines.join('\n'), (node) => {
     if (node.type !== 'object') return node;
     const entries = node.entries.map(([key, value]) => {
       if (key !== 'members' || value.type !== 'array') return [key, value] as const;
-      return [key, { ...value, items: value.items.toSorted((a, b) => (urlsOf(a) < urlsOf(b) ? -1 : 1)) }] as const;
+      return [
+        key,
+        { ...value, items: value.items.toSorted((a, b) => (urlsOf(a) < urlsOf(b) ? -1 : 1)) },
+      ] as const;
     });
     return { ...node, entries };
   });
 }
 
 const urlsOf = (node: JsonNode): string => {
-  const urls = node.type === 'object' ? node.entries.find(([key]) => key === 'peerURLs')?.[1] : undefined;
+  const urls =
+    node.type === 'object' ? node.entries.find(([key]) => key === 'peerURLs')?.[1] : undefined;
   return urls === undefined ? '' : write(urls);
 };
 
@@ -75,15 +85,24 @@ function sortNodes(node: JsonNode): JsonNode {
   const entries = node.entries.map(([name, value]) => {
     const inner = sortNodes(value);
     if (name !== 'nodes' || inner.type !== 'array') return [name, inner] as const;
-    return [name, { ...inner, items: inner.items.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)) }] as const;
+    return [
+      name,
+      { ...inner, items: inner.items.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)) },
+    ] as const;
   });
   return { ...node, entries };
 }
 
 const sortLeaseKeys = (text: string): string =>
   text
-    .replace(/attached keys\(\[(.*?)\]\)/g, (_, keys: string) => `attached keys([${keys.split(' ').sort().join(' ')}])`)
-    .replace(/"keys":\[(.*?)\]/g, (_, keys: string) => `"keys":[${keys.split(',').sort().join(',')}]`)
+    .replace(
+      /attached keys\(\[(.*?)\]\)/g,
+      (_, keys: string) => `attached keys([${keys.split(' ').sort().join(' ')}])`,
+    )
+    .replace(
+      /"keys":\[(.*?)\]/g,
+      (_, keys: string) => `"keys":[${keys.split(',').sort().join(',')}]`,
+    )
     .replace(/(?:^"Key" : .*\n){2,}/gm, (rows) => sortLines(rows));
 
 /** Rewrites the first JSON object of a text, keeping every number as it is spelled. */
@@ -92,7 +111,11 @@ function overJson(text: string, change: (node: JsonNode) => JsonNode): string {
   if (match === null) return text;
   const scanned = scanJson(match[0]);
   if (scanned.type === 'error') return text;
-  return text.slice(0, match.index) + write(change(scanned.node)) + text.slice(match.index + match[0].length);
+  return (
+    text.slice(0, match.index) +
+    write(change(scanned.node)) +
+    text.slice(match.index + match[0].length)
+  );
 }
 
 function write(node: JsonNode): string {

@@ -29,7 +29,8 @@ function parseRecorded(line: string): Recorded {
 /** Where two JSON values differ, as a path; undefined if they are equal. */
 export function difference(expected: unknown, actual: unknown, where = ''): string | undefined {
   if (Array.isArray(expected) && Array.isArray(actual)) {
-    if (expected.length !== actual.length) return `${where}: ${expected.length} items, not ${actual.length}`;
+    if (expected.length !== actual.length)
+      return `${where}: ${expected.length} items, not ${actual.length}`;
     for (const [i, item] of expected.entries()) {
       const found = difference(item, actual[i], `${where}[${i}]`);
       if (found !== undefined) return found;
@@ -49,18 +50,27 @@ export function difference(expected: unknown, actual: unknown, where = ''): stri
     const missing = BigInt(expected) - BigInt(actual);
     if (missing >= -TTL_SLACK && missing <= TTL_SLACK) return undefined;
   }
-  return expected === actual ? undefined : `${where}: ${JSON.stringify(expected)}, not ${JSON.stringify(actual)}`;
+  return expected === actual
+    ? undefined
+    : `${where}: ${JSON.stringify(expected)}, not ${JSON.stringify(actual)}`;
 }
 
 /** The etcd that answered: the folders above the file name it. Without a name it is the first that was recorded. */
-const versionOf = (path: string): string => /(?:^|[\\/])(\d+\.\d+\.\d+)(?=[\\/])(?!.*[\\/]\d+\.\d+\.\d+[\\/])/.exec(path)?.[1] ?? '3.4.23';
+const versionOf = (path: string): string =>
+  /(?:^|[\\/])(\d+\.\d+\.\d+)(?=[\\/])(?!.*[\\/]\d+\.\d+\.\d+[\\/])/.exec(path)?.[1] ?? '3.4.23';
 
 /** Only version 1 of the gateway says `error` beside the message. */
-const gatewayOf = (text: string, version: string): string => (version.startsWith('3.4') || text.includes('"resp":{"error":') ? '1' : '2');
+const gatewayOf = (text: string, version: string): string =>
+  version.startsWith('3.4') || text.includes('"resp":{"error":') ? '1' : '2';
 
 function replay(text: string, path: string): readonly string[] {
   const version = versionOf(path);
-  const options = labOptions({ cluster: 'single', version, gateway: gatewayOf(text, version), args: [] });
+  const options = labOptions({
+    cluster: 'single',
+    version,
+    gateway: gatewayOf(text, version),
+    args: [],
+  });
   if (typeof options === 'string') return [options];
   const lab = new Lab(options);
   const problems: string[] = [];
@@ -83,7 +93,16 @@ function replay(text: string, path: string): readonly string[] {
 
 function ask(lab: Lab, { path, req, status, resp }: Recorded): string | undefined {
   const url = `http://127.0.0.1:2379${path}`;
-  const { stdout } = lab.run(['curl', '-s', '-w', `${STATUS_MARK}%{http_code}`, '-XPOST', '-d', JSON.stringify(req), url]);
+  const { stdout } = lab.run([
+    'curl',
+    '-s',
+    '-w',
+    `${STATUS_MARK}%{http_code}`,
+    '-XPOST',
+    '-d',
+    JSON.stringify(req),
+    url,
+  ]);
   const at = stdout.lastIndexOf(STATUS_MARK);
   const body = stdout.slice(0, at);
   const code = Number(stdout.slice(at + STATUS_MARK.length));
@@ -98,7 +117,10 @@ function ask(lab: Lab, { path, req, status, resp }: Recorded): string | undefine
 }
 
 /** Replays all recorded sequences of these files and folders. */
-export function runGatewayConformance(paths: readonly string[], out: (line: string) => void): ConformanceCount {
+export function runGatewayConformance(
+  paths: readonly string[],
+  out: (line: string) => void,
+): ConformanceCount {
   return countFiles(
     paths.flatMap((path) => filesUnder(path, '.jsonl')),
     replay,

@@ -50,10 +50,15 @@ export class LabPorts {
    * @param mayHurry no client looks at the wall clock, so that time may run ahead of it
    */
   async during<T>(command: Promise<T>, mayHurry = false): Promise<T> {
-    const openCalls = () => [...this.#lab.sim.core.clients.values()].flatMap(({ calls }) => [...calls.values()]);
+    const openCalls = () =>
+      [...this.#lab.sim.core.clients.values()].flatMap(({ calls }) => [...calls.values()]);
     const earlier = new Set(openCalls());
     const timer = setInterval(() => {
-      for (let ticks = mayHurry ? HURRY : 1; ticks > 0 && openCalls().some((call) => !earlier.has(call)); ticks--)
+      for (
+        let ticks = mayHurry ? HURRY : 1;
+        ticks > 0 && openCalls().some((call) => !earlier.has(call));
+        ticks--
+      )
         this.#lab.pass(TICK_MILLIS * 1000);
     }, TICK_MILLIS);
     return command.finally(() => clearInterval(timer));

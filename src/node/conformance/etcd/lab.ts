@@ -62,7 +62,12 @@ export interface RecordedCluster {
 }
 
 /** The options of a cluster of the recorder; a text says what is not modelled. */
-export function labOptions({ cluster, version, gateway, args }: RecordedCluster): RunOptions | string {
+export function labOptions({
+  cluster,
+  version,
+  gateway,
+  args,
+}: RecordedCluster): RunOptions | string {
   const profile = profileOfVersion(version);
   if (profile === undefined) return `etcd ${version} is not modelled`;
   const one = { minMicros: MILLI, maxMicros: MILLI };
@@ -188,7 +193,11 @@ export class Lab {
   }
 
   /** Runs a program to its end. */
-  run(argv: readonly string[], stdin = '', env: Readonly<Record<string, string>> = {}): ProcessOutput {
+  run(
+    argv: readonly string[],
+    stdin = '',
+    env: Readonly<Record<string, string>> = {},
+  ): ProcessOutput {
     const process = this.#start(argv, stdin, env);
     return this.#end(process, COMMAND_MICROS_MAX);
   }
@@ -203,7 +212,8 @@ export class Lab {
   background(line: string, stdin: string): string {
     const { argv, env } = this.#words(line);
     const process = this.#start(argv, undefined, env);
-    if (stdin !== '' && !this.#sim.core.exits.has(process)) this.#submit({ type: 'stdin', process, data: stdin, end: false });
+    if (stdin !== '' && !this.#sim.core.exits.has(process))
+      this.#submit({ type: 'stdin', process, data: stdin, end: false });
     return process;
   }
 
@@ -214,11 +224,15 @@ export class Lab {
 
   /** Waits for the end of a process, after a signal if there is one. */
   finish(process: string, signal: 'INT' | 'TERM' | undefined): ProcessOutput {
-    if (signal !== undefined && !this.#sim.core.exits.has(process)) this.#submit({ type: 'signal', process, signal });
+    if (signal !== undefined && !this.#sim.core.exits.has(process))
+      this.#submit({ type: 'signal', process, signal });
     return this.#end(process, COMMAND_MICROS_MAX / 2);
   }
 
-  #words(line: string): { readonly argv: readonly string[]; readonly env: Readonly<Record<string, string>> } {
+  #words(line: string): {
+    readonly argv: readonly string[];
+    readonly env: Readonly<Record<string, string>>;
+  } {
     const lexed = lex(line);
     if (lexed.type === 'error') throw new Error(lexed.message);
     const argv: string[] = [];
@@ -232,10 +246,22 @@ export class Lab {
     return { argv, env };
   }
 
-  #start(argv: readonly string[], stdin: string | undefined, env: Readonly<Record<string, string>>): string {
+  #start(
+    argv: readonly string[],
+    stdin: string | undefined,
+    env: Readonly<Record<string, string>>,
+  ): string {
     const process = `p${++this.#processes}`;
     this.#streams.set(process, { stdout: [], stderr: [] });
-    this.#submit({ type: 'start', process, client: 'recorder', argv, env: { ETCDCTL_API: '3', ...env }, stdin, columns: 0 });
+    this.#submit({
+      type: 'start',
+      process,
+      client: 'recorder',
+      argv,
+      env: { ETCDCTL_API: '3', ...env },
+      stdin,
+      columns: 0,
+    });
     return process;
   }
 
@@ -245,7 +271,13 @@ export class Lab {
     const code = exits.get(process)?.code ?? 0;
     const streams = this.#streams.get(process) ?? { stdout: [], stderr: [] };
     this.#streams.delete(process);
-    const words = !ended ? 'timeout' : code === 130 ? 'signal INT' : code === 143 ? 'signal TERM' : `${code}`;
+    const words = !ended
+      ? 'timeout'
+      : code === 130
+        ? 'signal INT'
+        : code === 143
+          ? 'signal TERM'
+          : `${code}`;
     return { stdout: textOf(streams.stdout), stderr: textOf(streams.stderr), code: words };
   }
 
@@ -257,7 +289,11 @@ export class Lab {
         return;
       case 'stop':
         this.#submit({ type: 'kill', nodes: names, powerLoss: false, term: true });
-        this.#until(() => this.#sim.core.slots.every((slot) => !names.includes(slot.name) || !isRunning(slot)), COMMAND_MICROS_MAX);
+        this.#until(
+          () =>
+            this.#sim.core.slots.every((slot) => !names.includes(slot.name) || !isRunning(slot)),
+          COMMAND_MICROS_MAX,
+        );
         return;
       case 'start':
         this.#submit({ type: 'restart', nodes: names });
@@ -280,11 +316,17 @@ export class Lab {
     const { slots } = this.#sim.core;
     const wanted = slots.find((slot) => slot.name === name)?.status?.id;
     if (wanted === undefined) throw new Error(`no member ${name}`);
-    const isDone = (): boolean => slots.every((slot) => slot.life !== 'up' || slot.status?.lead === wanted);
+    const isDone = (): boolean =>
+      slots.every((slot) => slot.life !== 'up' || slot.status?.lead === wanted);
     if (isDone()) return;
     const leader = slots.find((slot) => slot.life === 'up' && slot.status?.role === 'leader');
     if (leader === undefined) throw new Error('there is no leader');
-    this.run(['etcdctl', `--endpoints=${this.#url(leader.name)}`, 'move-leader', wanted.toString(16)]);
+    this.run([
+      'etcdctl',
+      `--endpoints=${this.#url(leader.name)}`,
+      'move-leader',
+      wanted.toString(16),
+    ]);
     if (!this.#until(isDone, READY_MICROS_MAX)) throw new Error(`${name} does not lead`);
   }
 }

@@ -38,7 +38,8 @@ function read(type: string, text: string): bigint | string {
 export function substitute(text: string, bindings: Bindings): string {
   return text.replace(PLACEHOLDER, (_, type: string, _lo, _hi, name: string | undefined) => {
     const value = bindings.get(name ?? '');
-    if (value === undefined) throw new Error(`${name ?? 'a placeholder without a name'} is not bound`);
+    if (value === undefined)
+      throw new Error(`${name ?? 'a placeholder without a name'} is not bound`);
     return show(type, value);
   });
 }
@@ -67,14 +68,22 @@ export function mismatch(expected: string, actual: string, bindings: Bindings): 
     const inner = PATTERNS[type];
     if (inner === undefined) return `unknown placeholder ${m[0]}`;
     pattern += `(${inner})`;
-    holes.push({ type, name, low: low === undefined ? undefined : BigInt(low), high: high === undefined ? undefined : BigInt(high) });
+    holes.push({
+      type,
+      name,
+      low: low === undefined ? undefined : BigInt(low),
+      high: high === undefined ? undefined : BigInt(high),
+    });
   }
   const match = new RegExp(`^${pattern}${patternText(expected.slice(at))}$`).exec(actual);
   if (match === null) return 'the text differs';
   const fresh: Bindings = new Map();
   for (const [i, { type, low, high, name }] of holes.entries()) {
     const value = read(type, match[i + 1] ?? '');
-    if (typeof value === 'bigint' && ((low !== undefined && value < low) || (high !== undefined && value > high)))
+    if (
+      typeof value === 'bigint' &&
+      ((low !== undefined && value < low) || (high !== undefined && value > high))
+    )
       return `${value} is not in ${low}-${high}`;
     if (name === undefined) continue;
     const before = fresh.get(name);

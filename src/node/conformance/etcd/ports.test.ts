@@ -14,21 +14,32 @@ import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { skipIfMissing, type Prerequisite } from '#base/testing/skip.ts';
 
-const CURL: Prerequisite = { isMissing: spawnSync('curl', ['--version']).status !== 0, skipReason: 'curl is not installed' };
+const CURL: Prerequisite = {
+  isMissing: spawnSync('curl', ['--version']).status !== 0,
+  skipReason: 'curl is not installed',
+};
 
-const own = (...names: readonly string[]): readonly string[] => names.map((name) => `testdata/transcripts/${name}.txt`);
+const own = (...names: readonly string[]): readonly string[] =>
+  names.map((name) => `testdata/transcripts/${name}.txt`);
 const RECORDINGS = join('testdata', 'etcd');
-const recorded = (folder: string): readonly string[] => nonEmpty(filesUnder(join(RECORDINGS, folder), '.txt'), `sessions in ${folder}`);
+const recorded = (folder: string): readonly string[] =>
+  nonEmpty(filesUnder(join(RECORDINGS, folder), '.txt'), `sessions in ${folder}`);
 
 const SESSIONS: Readonly<Record<string, readonly string[]>> = {
-  '3.4.23': [...own('txn-cmp', 'lock-1', 'watch-i', 'curl-gw', 'curl-v2'), ...recorded('transcripts')],
+  '3.4.23': [
+    ...own('txn-cmp', 'lock-1', 'watch-i', 'curl-gw', 'curl-v2'),
+    ...recorded('transcripts'),
+  ],
   '3.5.16': [...own('3.5/txn-compare', '3.5/gw-txn'), ...recorded('3.5.16/transcripts')],
 };
 
 /** About how many seconds a session waits, for timeouts of clients and for an etcdctl in the background. */
 function waitOf(file: string): number {
   const text = readFileSync(file, 'utf8');
-  return 5 * (text.match(/^2 .*deadline exceeded|^= 28$/gm)?.length ?? 0) + (text.match(/^&\S+ etcdctl/gm)?.length ?? 0);
+  return (
+    5 * (text.match(/^2 .*deadline exceeded|^= 28$/gm)?.length ?? 0) +
+    (text.match(/^&\S+ etcdctl/gm)?.length ?? 0)
+  );
 }
 
 // They run side by side, and those that wait begin first.
@@ -38,7 +49,9 @@ const CASES = ETCDCTL_RELEASES.flatMap((release) =>
 
 describe.concurrent('a recorded session through the ports', () => {
   it('covers every 3.4 and 3.5 session in testdata', () => {
-    expect(CASES.filter(({ file }) => file.startsWith(RECORDINGS)).length).toBeGreaterThanOrEqual(110);
+    expect(CASES.filter(({ file }) => file.startsWith(RECORDINGS)).length).toBeGreaterThanOrEqual(
+      110,
+    );
   });
 
   for (const { release, file } of CASES)

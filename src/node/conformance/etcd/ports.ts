@@ -9,9 +9,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Lab, labOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 import { LabPorts } from '#node/conformance/etcd/lab-ports.ts';
 import { substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
-import { isBusy, Processes, type Invocation, type Running } from '#node/conformance/etcd/processes.ts';
+import {
+  isBusy,
+  Processes,
+  type Invocation,
+  type Running,
+} from '#node/conformance/etcd/processes.ts';
 import { differences, filesUnder, headOf } from '#node/conformance/etcd/run.ts';
-import { parseTranscript, type Expected, type Step, type Transcript } from '#node/conformance/etcd/transcript.ts';
+import {
+  parseTranscript,
+  type Expected,
+  type Step,
+  type Transcript,
+} from '#node/conformance/etcd/transcript.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 import { lex } from '#terminal/text/lexer.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
@@ -21,7 +31,10 @@ import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 /** Steps that are not run, with the reason. None of them changes the cluster. `docs/headless.md` lists them too. */
 const LEFT_OUT: readonly (readonly [RegExp, string])[] = [
   [/^curl [^']*:2[345]80\//, 'peer ports are not open'],
-  [/(?:^curl [^']*|--endpoints=\S*):(?!2[345]79)\d|--endpoints=""/, 'it dials an address outside the cluster'],
+  [
+    /(?:^curl [^']*|--endpoints=\S*):(?!2[345]79)\d|--endpoints=""/,
+    'it dials an address outside the cluster',
+  ],
 ];
 
 /** As the recorder waits after it starts a command in the background, and before a signal. */
@@ -59,25 +72,35 @@ class OtherPorts {
   #moved(text: string, from: number, to: number): string {
     return text.replace(ADDRESS, (all, host: string, port: string) => {
       const member = (Number(port) - from) / PORT_STEP;
-      return Number.isInteger(member) && member >= 0 && member < MEMBERS_MAX ? `${host}:${to + member * PORT_STEP}` : all;
+      return Number.isInteger(member) && member >= 0 && member < MEMBERS_MAX
+        ? `${host}:${to + member * PORT_STEP}`
+        : all;
     });
   }
 }
 
 /** Whether the recorded client gave up waiting; 28 is curl's code for that. */
-const timesOut = ({ stderr, code }: Expected): boolean => stderr.includes('deadline exceeded') || code === '28';
+const timesOut = ({ stderr, code }: Expected): boolean =>
+  stderr.includes('deadline exceeded') || code === '28';
 
 /** The same command, with timeouts that the load of this machine does not reach. */
 function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
   const { program, args, env } = given;
   if (program === 'curl') {
     const seconds = isTimeoutWanted ? CURL_SECONDS : TIMEOUT_SECONDS;
-    return { ...given, args: args.map((arg, i) => (args[i - 1] === '--max-time' ? String(seconds) : arg)) };
+    return {
+      ...given,
+      args: args.map((arg, i) => (args[i - 1] === '--max-time' ? String(seconds) : arg)),
+    };
   }
   if (isTimeoutWanted || args.some((arg) => /^--\S*timeout/.test(arg))) return given;
   const timeout = `${TIMEOUT_SECONDS}s`;
-  if (env['ETCDCTL_API'] === '2') return { ...given, args: [`--timeout=${timeout}`, `--total-timeout=${timeout}`, ...args] };
-  return { ...given, env: { ETCDCTL_DIAL_TIMEOUT: timeout, ETCDCTL_COMMAND_TIMEOUT: timeout, ...env } };
+  if (env['ETCDCTL_API'] === '2')
+    return { ...given, args: [`--timeout=${timeout}`, `--total-timeout=${timeout}`, ...args] };
+  return {
+    ...given,
+    env: { ETCDCTL_DIAL_TIMEOUT: timeout, ETCDCTL_COMMAND_TIMEOUT: timeout, ...env },
+  };
 }
 
 /**
@@ -85,7 +108,12 @@ function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
  * what is missing.
  */
 async function waitFor({ child }: Running, holds: () => boolean): Promise<void> {
-  for (let waited = 0; waited < PATIENCE_MILLIS && !holds(); waited += isBusy(child) ? 0 : POLL_MILLIS) await sleep(POLL_MILLIS);
+  for (
+    let waited = 0;
+    waited < PATIENCE_MILLIS && !holds();
+    waited += isBusy(child) ? 0 : POLL_MILLIS
+  )
+    await sleep(POLL_MILLIS);
 }
 
 interface Setup {
@@ -124,23 +152,37 @@ class PortSession {
     const env: Record<string, string> = { ETCDCTL_API: '3' };
     // etcdctl refuses to be told twice.
     if (!words.some((word) => word.startsWith('--endpoint')))
-      env['ETCDCTL_ENDPOINTS'] = `${words.includes('ETCDCTL_API=2') ? 'http://' : ''}127.0.0.1:${ports.first}`;
+      env['ETCDCTL_ENDPOINTS'] =
+        `${words.includes('ETCDCTL_API=2') ? 'http://' : ''}127.0.0.1:${ports.first}`;
     for (const [name = '', value = ''] of variables) env[name] = value;
     const program = words[first] === 'etcdctl' ? etcdctl : (words[first] ?? '');
     return { program, args: words.slice(first + 1), env, stdin: substitute(stdin, this.#bindings) };
   }
 
-  #compare(step: Extract<Step, Expected>, { stdout, stderr, code }: ProcessOutput, bindings = this.#bindings): readonly string[] {
+  #compare(
+    step: Extract<Step, Expected>,
+    { stdout, stderr, code }: ProcessOutput,
+    bindings = this.#bindings,
+  ): readonly string[] {
     const { ports, isCompact } = this.#setup;
-    return differences(step, { stdout: ports.toUsual(stdout), stderr: ports.toUsual(stderr), code }, bindings, isCompact);
+    return differences(
+      step,
+      { stdout: ports.toUsual(stdout), stderr: ports.toUsual(stderr), code },
+      bindings,
+      isCompact,
+    );
   }
 
   async step(step: Step): Promise<readonly string[]> {
     const { lab, served } = this.#setup;
     switch (step.type) {
       case 'command': {
-        const invocation = patient(this.#invocation(step.command, step.stdin ?? ''), timesOut(step));
-        const mayHurry = invocation.program === 'curl' && !timesOut(step) && !this.#isEtcdctlRunning;
+        const invocation = patient(
+          this.#invocation(step.command, step.stdin ?? ''),
+          timesOut(step),
+        );
+        const mayHurry =
+          invocation.program === 'curl' && !timesOut(step) && !this.#isEtcdctlRunning;
         return this.#compare(step, await served.during(this.#processes.run(invocation), mayHurry));
       }
       case 'background':
@@ -153,7 +195,10 @@ class PortSession {
         if (step.type === 'signal') {
           lab.pass(SIGNAL_MILLIS * 1000);
           const soFar = (): ProcessOutput => ({ ...running.printed(), code: step.code ?? '' });
-          await waitFor(running, () => this.#compare(step, soFar(), new Map(this.#bindings)).length === 0);
+          await waitFor(
+            running,
+            () => this.#compare(step, soFar(), new Map(this.#bindings)).length === 0,
+          );
           running.child.kill(step.signal === 'TERM' ? 'SIGTERM' : 'SIGINT');
         }
         return this.#compare(step, await served.during(running.outcome));
@@ -168,7 +213,11 @@ class PortSession {
     }
   }
 
-  async #startInBackground({ name, command, stdin }: Extract<Step, { type: 'background' }>): Promise<void> {
+  async #startInBackground({
+    name,
+    command,
+    stdin,
+  }: Extract<Step, { type: 'background' }>): Promise<void> {
     const { lab, served } = this.#setup;
     const before = served.connections;
     const invocation = this.#invocation(command, stdin);
@@ -176,7 +225,10 @@ class PortSession {
     const isCurl = invocation.program === 'curl';
     const running = this.#processes.start(isCurl ? invocation : patient(invocation, false));
     this.#background.set(name, running);
-    await waitFor(running, () => (served.connections > before && served.isIdle) || running.child.exitCode !== null);
+    await waitFor(
+      running,
+      () => (served.connections > before && served.isIdle) || running.child.exitCode !== null,
+    );
     if (!isCurl) await this.#untilQuiet(running);
     lab.pass(SETTLE_MILLIS * 1000);
   }
@@ -184,7 +236,10 @@ class PortSession {
   /** Time must not jump then: an etcdctl in the background renews its lease by the wall clock. */
   get #isEtcdctlRunning(): boolean {
     const children = Array.from(this.#background.values(), ({ child }) => child);
-    return children.some(({ spawnfile, exitCode, killed }) => spawnfile === this.#setup.etcdctl && exitCode === null && !killed);
+    return children.some(
+      ({ spawnfile, exitCode, killed }) =>
+        spawnfile === this.#setup.etcdctl && exitCode === null && !killed,
+    );
   }
 
   async #sleep(seconds: number): Promise<void> {
@@ -208,15 +263,26 @@ class PortSession {
 }
 
 /** @param note is told of each step that is left out. @returns what differs, as lines to print */
-async function replay({ steps, leader, ...recorded }: Transcript, note: (line: string) => void): Promise<readonly string[]> {
+async function replay(
+  { steps, leader, ...recorded }: Transcript,
+  note: (line: string) => void,
+): Promise<readonly string[]> {
   const options = labOptions(recorded);
   if (typeof options === 'string') return [options];
-  const etcdctl = ETCDCTL_RELEASES.find(({ version, isMissing }) => version === recorded.version && !isMissing)?.program;
+  const etcdctl = ETCDCTL_RELEASES.find(
+    ({ version, isMissing }) => version === recorded.version && !isMissing,
+  )?.program;
   if (etcdctl === undefined) return [`etcdctl ${recorded.version} is not on this machine`];
   const ports = new OtherPorts(await freeClientPort(MEMBERS_MAX, SHORT_PORTS));
   const lab = new Lab({ ...options, clientPort: ports.first });
   const served = new LabPorts(lab);
-  const session = new PortSession({ lab, served, ports, etcdctl, isCompact: recorded.gateway === '2' });
+  const session = new PortSession({
+    lab,
+    served,
+    ports,
+    etcdctl,
+    isCompact: recorded.gateway === '2',
+  });
   const problems: string[] = [];
   try {
     lab.begin(leader);
@@ -240,11 +306,16 @@ async function replay({ steps, leader, ...recorded }: Transcript, note: (line: s
 }
 
 /** Replays all transcripts of these files and folders. */
-export async function runPorts(paths: readonly string[], out: (line: string) => void): Promise<ConformanceCount> {
+export async function runPorts(
+  paths: readonly string[],
+  out: (line: string) => void,
+): Promise<ConformanceCount> {
   const files = paths.flatMap((path) => filesUnder(path, '.txt'));
   let passed = 0;
   for (const file of files) {
-    const problems = await replay(parseTranscript(readFileSync(file, 'utf8')), (line) => out(`left out: ${file}, ${line}`));
+    const problems = await replay(parseTranscript(readFileSync(file, 'utf8')), (line) =>
+      out(`left out: ${file}, ${line}`),
+    );
     if (problems.length === 0) passed++;
     else out([`FAIL ${file}`, ...problems.map((line) => `  ${line}`)].join('\n'));
   }

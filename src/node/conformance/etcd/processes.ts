@@ -42,7 +42,10 @@ function readCommand(stream: Readable): Promise<{ readonly text: string; readonl
       const at = all.length - END.length - CODE_DIGITS;
       if (at < 0 || !all.includes(END, at)) return;
       stream.off('data', read).off('close', closed);
-      resolve({ text: textOf([all.subarray(0, at)]), code: String(Number(all.toString('latin1', at + END.length))) });
+      resolve({
+        text: textOf([all.subarray(0, at)]),
+        code: String(Number(all.toString('latin1', at + END.length))),
+      });
     };
     stream.on('data', read).on('close', closed);
   });
@@ -51,7 +54,9 @@ function readCommand(stream: Readable): Promise<{ readonly text: string; readonl
 /** Whether a thread of it runs, or waits for a processor or the disk. Only Linux tells. */
 export function isBusy({ pid }: ChildProcess): boolean {
   try {
-    return readdirSync(`/proc/${pid}/task`).some((task) => /\) [RD] /.test(readFileSync(`/proc/${pid}/task/${task}/stat`, 'latin1')));
+    return readdirSync(`/proc/${pid}/task`).some((task) =>
+      /\) [RD] /.test(readFileSync(`/proc/${pid}/task/${task}/stat`, 'latin1')),
+    );
   } catch {
     return false;
   }
@@ -71,16 +76,28 @@ export class Processes {
       child.stdin?.end();
       return outcome;
     }
-    const shell = (this.#shell ??= spawn('sh', { cwd: this.#folder, env: ENVIRONMENT, detached: true }));
+    const shell = (this.#shell ??= spawn('sh', {
+      cwd: this.#folder,
+      env: ENVIRONMENT,
+      detached: true,
+    }));
     if (stdin !== '') writeFileSync(join(this.#folder, INPUT), stdin);
-    const words = [...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`), ...[program, ...args].map(quoted)];
+    const words = [
+      ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
+      ...[program, ...args].map(quoted),
+    ];
     const end = `printf ${END}%0${CODE_DIGITS}d $?`;
-    shell.stdin.write(`${words.join(' ')} <${stdin === '' ? '/dev/null' : INPUT}; ${end}; ${end} >&2\n`);
+    shell.stdin.write(
+      `${words.join(' ')} <${stdin === '' ? '/dev/null' : INPUT}; ${end}; ${end} >&2\n`,
+    );
     const timer = setTimeout(() => {
       this.#shell = undefined;
       if (shell.pid !== undefined) process.kill(-shell.pid, 'SIGKILL'); // its group, with the program
     }, COMMAND_MILLIS_MAX);
-    const [stdout, stderr] = await Promise.all([readCommand(shell.stdout), readCommand(shell.stderr)]).finally(() => clearTimeout(timer));
+    const [stdout, stderr] = await Promise.all([
+      readCommand(shell.stdout),
+      readCommand(shell.stderr),
+    ]).finally(() => clearTimeout(timer));
     return { stdout: stdout.text, stderr: stderr.text, code: stdout.code };
   }
 
@@ -101,7 +118,12 @@ export class Processes {
     const printed = () => ({ stdout: textOf(stdout), stderr: textOf(stderr) });
     const outcome = new Promise<ProcessOutput>((resolve, reject) => {
       child.on('error', reject);
-      child.on('close', (code, signal) => resolve({ ...printed(), code: signal === null ? `${code ?? 0}` : `signal ${signal.slice(3)}` }));
+      child.on('close', (code, signal) =>
+        resolve({
+          ...printed(),
+          code: signal === null ? `${code ?? 0}` : `signal ${signal.slice(3)}`,
+        }),
+      );
     });
     return { child, printed, outcome };
   }

@@ -11,7 +11,12 @@ import { nonEmpty } from '#base/testing/non-empty.ts';
 const FOLDER = fileURLToPath(new URL('../../../../testdata/transcripts', import.meta.url));
 
 describe('what etcdctl and curl print is what the real ones printed', () => {
-  it.each(nonEmpty(filesUnder(FOLDER, '.txt'), 'sessions').map((path) => [path.slice(FOLDER.length + 1), path]))('%s', (_name, path) => {
+  it.each(
+    nonEmpty(filesUnder(FOLDER, '.txt'), 'sessions').map((path) => [
+      path.slice(FOLDER.length + 1),
+      path,
+    ]),
+  )('%s', (_name, path) => {
     const lines: string[] = [];
     expect(
       runEtcdConformance([path], (line) => lines.push(line)),

@@ -27,7 +27,9 @@ describe('a replayed session', () => {
   });
 
   it('shows what differs: output, error, exit status', () => {
-    const problems = replayTranscript('@cluster single\n$ etcdctl put foo bar\n1 ok\n= 3\n').join('\n');
+    const problems = replayTranscript('@cluster single\n$ etcdctl put foo bar\n1 ok\n= 3\n').join(
+      '\n',
+    );
     expect(problems).toContain('-ok');
     expect(problems).toContain('+OK');
     expect(problems).toContain('exit');
@@ -62,7 +64,8 @@ describe('placeholders', () => {
 
 describe('what comes in any order', () => {
   it('is sorted without touching numbers that no double holds', () => {
-    const text = '{"members":[{"ID":10276657743932975437,"peerURLs":["b"]},{"ID":2,"peerURLs":["a"]}]}';
+    const text =
+      '{"members":[{"ID":10276657743932975437,"peerURLs":["b"]},{"ID":2,"peerURLs":["a"]}]}';
     expect(canonical(text, new Set(['sortmembers']))).toBe(
       '{"members":[{"ID":2,"peerURLs":["a"]},{"ID":10276657743932975437,"peerURLs":["b"]}]}',
     );
@@ -71,8 +74,12 @@ describe('what comes in any order', () => {
   });
 
   it('and a gateway answer is compared field by field', () => {
-    expect(difference({ header: { revision: '1' } }, { header: { revision: '1', member_id: '5' } })).toBeUndefined();
-    expect(difference({ header: { revision: '1' } }, { header: { revision: '2' } })).toBe('.header.revision: "1", not "2"');
+    expect(
+      difference({ header: { revision: '1' } }, { header: { revision: '1', member_id: '5' } }),
+    ).toBeUndefined();
+    expect(difference({ header: { revision: '1' } }, { header: { revision: '2' } })).toBe(
+      '.header.revision: "1", not "2"',
+    );
     expect(difference({ TTL: '100' }, { TTL: '97' })).toBeUndefined();
     expect(difference([1], [1, 2])).toBe(': 1 items, not 2');
   });

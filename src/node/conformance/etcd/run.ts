@@ -5,7 +5,12 @@ import { join } from 'node:path';
 import { canonical, withoutBlanks, withoutClientLog } from '#node/conformance/etcd/canon.ts';
 import { Lab, labOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
-import { parseTranscript, type Expected, type Flag, type Step } from '#node/conformance/etcd/transcript.ts';
+import {
+  parseTranscript,
+  type Expected,
+  type Flag,
+  type Step,
+} from '#node/conformance/etcd/transcript.ts';
 import { diffLines } from '#node/conformance/raft/diff.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
@@ -29,7 +34,8 @@ export function filesUnder(path: string, ending: string): string[] {
     });
 }
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const messageOf = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
 
 /**
  * Replays one transcript's text.
@@ -90,17 +96,26 @@ class Replay {
     switch (step.type) {
       case 'command': {
         const command = substitute(step.command, this.#bindings);
-        return this.#compare(step, lab.command(command, substitute(step.stdin ?? '', this.#bindings)));
+        return this.#compare(
+          step,
+          lab.command(command, substitute(step.stdin ?? '', this.#bindings)),
+        );
       }
       case 'background': {
-        const process = lab.background(substitute(step.command, this.#bindings), substitute(step.stdin, this.#bindings));
+        const process = lab.background(
+          substitute(step.command, this.#bindings),
+          substitute(step.stdin, this.#bindings),
+        );
         this.#background.set(step.name, process);
         lab.pass(SETTLE_MICROS);
         return [];
       }
       case 'signal':
         lab.pass(SIGNAL_MICROS);
-        return this.#compare(step, lab.finish(this.#processOf(step.name), step.signal === 'TERM' ? 'TERM' : 'INT'));
+        return this.#compare(
+          step,
+          lab.finish(this.#processOf(step.name), step.signal === 'TERM' ? 'TERM' : 'INT'),
+        );
       case 'wait':
         return this.#compare(step, lab.finish(this.#processOf(step.name), undefined));
       case 'sleep':
@@ -112,7 +127,10 @@ class Replay {
     }
   }
 
-  #compare(expected: Expected & { readonly flags: ReadonlySet<Flag> }, actual: ProcessOutput): readonly string[] {
+  #compare(
+    expected: Expected & { readonly flags: ReadonlySet<Flag> },
+    actual: ProcessOutput,
+  ): readonly string[] {
     return differences(expected, actual, this.#bindings, this.#isCompact);
   }
 
@@ -145,19 +163,25 @@ export function differences(
   return streams.flatMap(([what, wanted, got]) => {
     const why = mismatch(wanted, got, bindings);
     if (why === undefined) return [];
-    const lines = diffLines(wanted, got).map((line) => (line.length > 600 ? `${line.slice(0, 600)}…` : line));
+    const lines = diffLines(wanted, got).map((line) =>
+      line.length > 600 ? `${line.slice(0, 600)}…` : line,
+    );
     return [`  ${what}: ${why}`, ...lines.slice(0, LINES_SHOWN_MAX).map((line) => `    ${line}`)];
   });
 }
 
 /** What a step does, in a few words. */
-export const headOf = (step: Step): string => ('command' in step ? step.command : 'name' in step ? step.name : step.type);
+export const headOf = (step: Step): string =>
+  'command' in step ? step.command : 'name' in step ? step.name : step.type;
 
 /**
  * Replays all transcripts of these files and folders.
  * @param out receives `FAIL path` and the differences of each that fails
  */
-export function runEtcdConformance(paths: readonly string[], out: (line: string) => void): ConformanceCount {
+export function runEtcdConformance(
+  paths: readonly string[],
+  out: (line: string) => void,
+): ConformanceCount {
   return countFiles(
     paths.flatMap((path) => filesUnder(path, '.txt')),
     replayTranscript,

@@ -24,8 +24,17 @@ interface Checked extends Place, Expected {
 }
 
 export type Step =
-  | (Checked & { readonly type: 'command'; readonly command: string; readonly stdin: string | undefined })
-  | (Place & { readonly type: 'background'; readonly name: string; readonly command: string; readonly stdin: string })
+  | (Checked & {
+      readonly type: 'command';
+      readonly command: string;
+      readonly stdin: string | undefined;
+    })
+  | (Place & {
+      readonly type: 'background';
+      readonly name: string;
+      readonly command: string;
+      readonly stdin: string;
+    })
   | (Checked & { readonly type: 'signal'; readonly name: string; readonly signal: string })
   | (Checked & { readonly type: 'wait'; readonly name: string })
   | (Place & { readonly type: 'sleep'; readonly seconds: number })
@@ -45,7 +54,13 @@ export interface Transcript {
 /** A transcript that does not follow the format. */
 export class TranscriptError extends Error {}
 
-const FLAGS: ReadonlySet<string> = new Set<Flag>(['sortlines', 'sortnodes', 'sortmembers', 'sortkeys', 'sortlist']);
+const FLAGS: ReadonlySet<string> = new Set<Flag>([
+  'sortlines',
+  'sortnodes',
+  'sortmembers',
+  'sortkeys',
+  'sortlist',
+]);
 
 /** A step while its lines come in. */
 interface Draft {
@@ -83,7 +98,15 @@ export function parseTranscript(text: string): Transcript {
       else if (word === 'leader') header.leader = rest[0];
       else throw new TranscriptError(`line ${i + 1}: ${line}`);
     } else if ('$&^.~!'.includes(kind)) {
-      drafts.push({ line: i + 1, head: line, flags, stdin: undefined, stdout: '', stderr: '', code: undefined });
+      drafts.push({
+        line: i + 1,
+        head: line,
+        flags,
+        stdin: undefined,
+        stdout: '',
+        stderr: '',
+        code: undefined,
+      });
       flags = new Set();
     } else addLine(drafts.at(-1), line, i + 1);
   }
@@ -91,7 +114,8 @@ export function parseTranscript(text: string): Transcript {
 }
 
 function addLine(draft: Draft | undefined, line: string, number: number): void {
-  if (draft === undefined) throw new TranscriptError(`line ${number}: before the first step: ${line}`);
+  if (draft === undefined)
+    throw new TranscriptError(`line ${number}: before the first step: ${line}`);
   const unfinished = line[1] === '!';
   const text = unfinished ? line.slice(3) : `${line.slice(2)}\n`;
   switch (line[0]) {
@@ -126,7 +150,13 @@ function toStep(d: Draft): Step {
     case '$':
       return { type: 'command', ...checked, command: rest, stdin: d.stdin };
     case '&':
-      return { type: 'background', line, name: first, command: rest.slice(first.length).trim(), stdin: d.stdin ?? '' };
+      return {
+        type: 'background',
+        line,
+        name: first,
+        command: rest.slice(first.length).trim(),
+        stdin: d.stdin ?? '',
+      };
     case '^':
       return { type: 'signal', ...checked, name: first, signal: second };
     case '.':

@@ -6,10 +6,22 @@ import { sortedIds } from '#etcd/raft/membership/configuration.ts';
 import type { ReadOnlyOption } from '#etcd/raft/core.ts';
 import { EMPTY_SNAPSHOT, type Snapshot } from '#etcd/raft/state.ts';
 import type { Command, NodeOptions } from '#node/conformance/raft/environment.ts';
-import { argumentOf, flagOf, numberOf, parseNumber, positionals, valueOf, type Directive } from '#node/conformance/raft/script.ts';
+import {
+  argumentOf,
+  flagOf,
+  numberOf,
+  parseNumber,
+  positionals,
+  valueOf,
+  type Directive,
+} from '#node/conformance/raft/script.ts';
 
 function idsOf(directive: Directive, key: string): NodeId[] {
-  return sortedIds((argumentOf(directive, key)?.values ?? []).map((value) => nodeId(BigInt(parseNumber(value, key)))));
+  return sortedIds(
+    (argumentOf(directive, key)?.values ?? []).map((value) =>
+      nodeId(BigInt(parseNumber(value, key))),
+    ),
+  );
 }
 
 function optionsOf(directive: Directive, readOnly: ReadOnlyOption): NodeOptions {
@@ -30,10 +42,13 @@ function optionsOf(directive: Directive, readOnly: ReadOnlyOption): NodeOptions 
 /** `add-nodes N`: starts nodes, from a snapshot if one is described. */
 export const addNodes: Command = (env, directive) => {
   const count = parseNumber(positionals(directive)[0], directive.command);
-  const hasBootstrap = ['voters', 'learners', 'index', 'content'].some((key) => argumentOf(directive, key) !== undefined);
+  const hasBootstrap = ['voters', 'learners', 'index', 'content'].some(
+    (key) => argumentOf(directive, key) !== undefined,
+  );
   const index = numberOf(directive, 'index') ?? 0;
   const readOnly = valueOf(directive, 'read-only') ?? 'safe';
-  if (readOnly !== 'safe' && readOnly !== 'lease-based') return `invalid read-only option "${readOnly}"`;
+  if (readOnly !== 'safe' && readOnly !== 'lease-based')
+    return `invalid read-only option "${readOnly}"`;
   if (hasBootstrap && index <= 1) return 'index must be specified as > 1 due to bootstrap';
   const snapshot: Snapshot = hasBootstrap
     ? {

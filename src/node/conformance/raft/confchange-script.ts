@@ -4,16 +4,38 @@
  */
 
 import { logIndex, type NodeId } from '#base/brand.ts';
-import { confChangeErrorText, enterJoint, leaveJoint, simpleChange, type ConfChangeOutcome } from '#etcd/raft/membership/conf-changer.ts';
+import {
+  confChangeErrorText,
+  enterJoint,
+  leaveJoint,
+  simpleChange,
+  type ConfChangeOutcome,
+} from '#etcd/raft/membership/conf-changer.ts';
 import { parseChanges, type ConfChangeSingle } from '#etcd/raft/membership/conf-change-entry.ts';
-import { EMPTY_CONFIGURATION, isLearner, isTracked, trackedIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
+import {
+  EMPTY_CONFIGURATION,
+  isLearner,
+  isTracked,
+  trackedIds,
+  type Configuration,
+} from '#etcd/raft/membership/configuration.ts';
 import { describeConfiguration, describeProgress } from '#etcd/raft/text/describe.ts';
 import { newProgress, viewProgress, type Progress } from '#etcd/raft/replication/progress.ts';
-import { checkKeys, flagOf, ScriptError, UnknownCommandError, type Directive } from '#node/conformance/raft/script.ts';
+import {
+  checkKeys,
+  flagOf,
+  ScriptError,
+  UnknownCommandError,
+  type Directive,
+} from '#node/conformance/raft/script.ts';
 
 export const CONFCHANGE_COMMANDS: readonly string[] = ['simple', 'enter-joint', 'leave-joint'];
 
-function change(config: Configuration, directive: Directive, changes: readonly ConfChangeSingle[]): ConfChangeOutcome | undefined {
+function change(
+  config: Configuration,
+  directive: Directive,
+  changes: readonly ConfChangeSingle[],
+): ConfChangeOutcome | undefined {
   switch (directive.command) {
     case 'simple':
       return simpleChange(config, changes);
@@ -34,10 +56,12 @@ export function confChangeRunner(): (directive: Directive) => string {
   return (directive) => {
     checkKeys(directive, ['autoleave']);
     const changes = parseChanges(directive.input);
-    if (changes === undefined) throw new ScriptError(`cannot read the operations: ${directive.input}`);
+    if (changes === undefined)
+      throw new ScriptError(`cannot read the operations: ${directive.input}`);
     const at = lastIndex;
     lastIndex += 1;
-    if (directive.command === 'leave-joint' && changes.length > 0) return 'this command takes no input';
+    if (directive.command === 'leave-joint' && changes.length > 0)
+      return 'this command takes no input';
     const outcome = change(config, directive, changes);
     if (outcome === undefined) throw new UnknownCommandError(directive);
     if (!outcome.ok) return confChangeErrorText(outcome.error);
@@ -46,7 +70,8 @@ export function confChangeRunner(): (directive: Directive) => string {
     for (const id of outcome.fresh) progress.set(id, newProgress(logIndex(Math.max(at, 1)), true));
     const lines = trackedIds(config).map((id) => {
       const peer = progress.get(id);
-      if (peer === undefined) throw new ScriptError(`node ${id} is in the configuration and has no progress`);
+      if (peer === undefined)
+        throw new ScriptError(`node ${id} is in the configuration and has no progress`);
       return `${id}: ${describeProgress(viewProgress(peer, isLearner(config, id)))}\n`;
     });
     return `${describeConfiguration(config)}\n${lines.join('')}`;

@@ -52,7 +52,11 @@ export class Environment {
     this.#output = '';
     run();
     const inner = this.#output;
-    const lines = inner.endsWith('\n') ? inner.slice(0, -1).split('\n') : inner === '' ? [] : inner.split('\n');
+    const lines = inner.endsWith('\n')
+      ? inner.slice(0, -1).split('\n')
+      : inner === ''
+        ? []
+        : inner.split('\n');
     this.#output = outer + lines.map((line) => `  ${line}\n`).join('');
   }
 

@@ -2,14 +2,29 @@
 
 import { logIndex, nodeId, NO_NODE, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { parseChanges, type ConfChange, type ConfChangeTransition } from '#etcd/raft/membership/conf-change-entry.ts';
-import { describeEntries, describeMessage, describeProgress, describeRole } from '#etcd/raft/text/describe.ts';
+import {
+  parseChanges,
+  type ConfChange,
+  type ConfChangeTransition,
+} from '#etcd/raft/membership/conf-change-entry.ts';
+import {
+  describeEntries,
+  describeMessage,
+  describeProgress,
+  describeRole,
+} from '#etcd/raft/text/describe.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
 import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
 import { storageErrorText } from '#etcd/raft/log/memory-storage.ts';
 import { MESSAGE_TYPES, type Message } from '#etcd/raft/message.ts';
 import { addNodes } from '#node/conformance/raft/add-nodes.ts';
-import { Environment, LEVELS, type Command, type Level, type DirectiveError } from '#node/conformance/raft/environment.ts';
+import {
+  Environment,
+  LEVELS,
+  type Command,
+  type Level,
+  type DirectiveError,
+} from '#node/conformance/raft/environment.ts';
 import {
   deliver,
   isOwnVoter,
@@ -32,9 +47,12 @@ import {
 } from '#node/conformance/raft/script.ts';
 
 const toId = (n: number): NodeId => nodeId(BigInt(n));
-const numbersOf = (directive: Directive): number[] => positionals(directive).map((word) => parseNumber(word, directive.command));
-const firstNumber = (directive: Directive): number => parseNumber(positionals(directive)[0], directive.command);
-const errorOf = (result: StepResult): DirectiveError => (result === undefined ? undefined : raftErrorText(result));
+const numbersOf = (directive: Directive): number[] =>
+  positionals(directive).map((word) => parseNumber(word, directive.command));
+const firstNumber = (directive: Directive): number =>
+  parseNumber(positionals(directive)[0], directive.command);
+const errorOf = (result: StepResult): DirectiveError =>
+  result === undefined ? undefined : raftErrorText(result);
 
 const writeLog: Command = (env, directive) => {
   const { storage } = env.node(firstNumber(directive));
@@ -52,7 +70,8 @@ const writeLog: Command = (env, directive) => {
 
 const compact: Command = (env, directive) => {
   const [id, index] = numbersOf(directive);
-  if (id === undefined || index === undefined) throw new ScriptError('compact needs a node and an index');
+  if (id === undefined || index === undefined)
+    throw new ScriptError('compact needs a node and an index');
   const error = env.node(id).storage.compact(logIndex(index));
   return error === undefined ? writeLog(env, directive) : storageErrorText(error);
 };
@@ -60,11 +79,14 @@ const compact: Command = (env, directive) => {
 const deliverMessages: Command = (env, directive) => {
   const typeName = valueOf(directive, 'type');
   const type = MESSAGE_TYPES.find((candidate) => candidate === typeName);
-  if (typeName !== undefined && type === undefined) throw new ScriptError(`unknown message type ${typeName}`);
+  if (typeName !== undefined && type === undefined)
+    throw new ScriptError(`unknown message type ${typeName}`);
   const recipients: Recipient[] = [];
   for (const { key, values, hasValue } of directive.args) {
     if (!hasValue) recipients.push({ id: parseNumber(key, 'recipient'), isDropping: false });
-    else if (key === 'drop') for (const value of values) recipients.push({ id: parseNumber(value, 'drop'), isDropping: true });
+    else if (key === 'drop')
+      for (const value of values)
+        recipients.push({ id: parseNumber(value, 'drop'), isDropping: true });
   }
   const getters = new Set(recipients.filter(({ isDropping }) => !isDropping).map(({ id }) => id));
   if (recipients.some(({ id, isDropping }) => isDropping && getters.has(id)))
@@ -117,7 +139,9 @@ const stabilizeNodes: Command = (env, directive) => {
 const writeState: Command = (env) => {
   for (const node of env.nodes) {
     const { id, role, term: at, lead } = node.raw.basicStatus();
-    env.write(`${id}: ${describeRole(role)} (${isOwnVoter(node) ? 'Voter' : 'Non-Voter'}) Term:${at} Lead:${lead}\n`);
+    env.write(
+      `${id}: ${describeRole(role)} (${isOwnVoter(node) ? 'Voter' : 'Non-Voter'}) Term:${at} Lead:${lead}\n`,
+    );
   }
   return undefined;
 };
@@ -130,11 +154,18 @@ const writeStatus: Command = (env, directive) => {
 
 const sendSnapshot: Command = (env, directive) => {
   const [from, to] = numbersOf(directive);
-  if (from === undefined || to === undefined) throw new ScriptError('send-snapshot needs two nodes');
+  if (from === undefined || to === undefined)
+    throw new ScriptError('send-snapshot needs two nodes');
   const { raw, history } = env.node(from);
   const snapshot = history.at(-1);
   if (snapshot === undefined) throw new ScriptError(`node ${from} has no history`);
-  const message: Message = { type: 'MsgSnap', from: toId(from), to: toId(to), term: raw.basicStatus().term, snapshot };
+  const message: Message = {
+    type: 'MsgSnap',
+    from: toId(from),
+    to: toId(to),
+    term: raw.basicStatus().term,
+    snapshot,
+  };
   env.messages.push(message);
   env.write(describeMessage(message));
   return undefined;
@@ -155,7 +186,8 @@ const TRANSITIONS: Readonly<Record<string, ConfChangeTransition>> = {
 
 function confChangeOf(directive: Directive): ConfChange {
   const changes = parseChanges(directive.input);
-  if (changes === undefined) throw new ScriptError(`cannot read the operations: ${directive.input}`);
+  if (changes === undefined)
+    throw new ScriptError(`cannot read the operations: ${directive.input}`);
   const name = valueOf(directive, 'transition') ?? 'auto';
   const transition = TRANSITIONS[name];
   if (transition === undefined) throw new ScriptError(`unknown transition ${name}`);
@@ -175,7 +207,9 @@ const onNode =
     return undefined;
   };
 
-function ticks(count: (settings: { readonly electionTicks: number; readonly heartbeatTicks: number }) => number): Command {
+function ticks(
+  count: (settings: { readonly electionTicks: number; readonly heartbeatTicks: number }) => number,
+): Command {
   return onNode((env, id) => {
     const { raw } = env.node(id);
     for (let i = count(raw.settings); i > 0; i--) raw.tick();
@@ -196,7 +230,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'raft-state': writeState,
   'set-randomized-election-timeout': onNode((env, id, directive) => {
     const timeout = numberOf(directive, 'timeout');
-    if (timeout === undefined) throw new ScriptError('set-randomized-election-timeout needs timeout=N');
+    if (timeout === undefined)
+      throw new ScriptError('set-randomized-election-timeout needs timeout=N');
     env.node(id).raw.setRandomizedElectionTimeout(timeout);
   }),
   stabilize: stabilizeNodes,
@@ -212,7 +247,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'forget-leader': onNode((env, id) => env.node(id).raw.forgetLeader()),
   'send-snapshot': sendSnapshot,
   propose,
-  'propose-conf-change': (env, directive) => errorOf(env.node(firstNumber(directive)).raw.proposeConfChange(confChangeOf(directive))),
+  'propose-conf-change': (env, directive) =>
+    errorOf(env.node(firstNumber(directive)).raw.proposeConfChange(confChangeOf(directive))),
   'report-unreachable': onNode((env, id, directive) => {
     const peer = numbersOf(directive)[1];
     env.node(id).raw.reportUnreachable(peer === undefined ? NO_NODE : toId(peer));

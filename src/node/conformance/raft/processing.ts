@@ -35,13 +35,19 @@ export function processReady(env: Environment, id: number): void {
   node.raw.advance();
 }
 
-function save(node: ScriptNode, hardState: HardState | undefined, snapshot: Snapshot | undefined, entries: readonly Entry[]): void {
+function save(
+  node: ScriptNode,
+  hardState: HardState | undefined,
+  snapshot: Snapshot | undefined,
+  entries: readonly Entry[],
+): void {
   if (hardState !== undefined && !isEmptyHardState(hardState)) node.storage.setHardState(hardState);
   if (snapshot === undefined) {
     node.storage.append(entries);
     return;
   }
-  if (entries.length > 0) throw new ScriptError(`a snapshot and ${entries.length} entries at the same time`);
+  if (entries.length > 0)
+    throw new ScriptError(`a snapshot and ${entries.length} entries at the same time`);
   const error = node.storage.applySnapshot(snapshot);
   if (error !== undefined) throw new ScriptError(`snapshot ${snapshot.index}: ${error}`);
 }
@@ -50,7 +56,10 @@ function apply(node: ScriptNode, entries: readonly Entry[]): void {
   for (const { type, index, term, data } of entries) {
     const last = node.history.at(-1);
     if (last === undefined) throw new ScriptError('a node without history');
-    const confState = type === 'EntryNormal' ? last.confState : node.raw.applyConfChange(decodeConfChange(type, data));
+    const confState =
+      type === 'EntryNormal'
+        ? last.confState
+        : node.raw.applyConfChange(decodeConfChange(type, data));
     node.history.push({ index, term, confState, data: last.data });
   }
 }
@@ -93,16 +102,22 @@ export interface Recipient {
   readonly isDropping: boolean;
 }
 
-const isLocal = ({ from, to }: Message): boolean => from === to || isStorageThread(from) || isStorageThread(to);
+const isLocal = ({ from, to }: Message): boolean =>
+  from === to || isStorageThread(from) || isStorageThread(to);
 
 /** True if a message is for this recipient. */
 function isFor(message: Message, recipient: Recipient, type: MessageType | undefined): boolean {
-  if (message.to !== BigInt(recipient.id) || (type !== undefined && message.type !== type)) return false;
+  if (message.to !== BigInt(recipient.id) || (type !== undefined && message.type !== type))
+    return false;
   return !(recipient.isDropping && isLocal(message));
 }
 
 /** Delivers or drops queued messages. Returns how many. */
-export function deliver(env: Environment, recipients: readonly Recipient[], type: MessageType | undefined): number {
+export function deliver(
+  env: Environment,
+  recipients: readonly Recipient[],
+  type: MessageType | undefined,
+): number {
   let count = 0;
   for (const recipient of recipients) {
     const taken = env.messages.filter((message) => isFor(message, recipient, type));
@@ -134,7 +149,8 @@ function stabilizeRound(env: Environment, ids: readonly number[]): boolean {
     work();
   };
   for (const id of ids) {
-    if (env.node(id).raw.hasReady()) run(id, 'handling Ready', () => env.indented(() => processReady(env, id)));
+    if (env.node(id).raw.hasReady())
+      run(id, 'handling Ready', () => env.indented(() => processReady(env, id)));
   }
   for (const id of ids) {
     const recipient = { id, isDropping: false };

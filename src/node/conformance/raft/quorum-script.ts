@@ -4,7 +4,14 @@ import { nodeId, type NodeId } from '#base/brand.ts';
 import { compareIds, sortedIds } from '#etcd/raft/membership/configuration.ts';
 import { hexId } from '#etcd/raft/text/describe.ts';
 import { jointCommitted, jointVote, type VoteResult } from '#etcd/raft/membership/quorum.ts';
-import { argumentOf, checkKeys, parseNumber, ScriptError, UnknownCommandError, type Directive } from '#node/conformance/raft/script.ts';
+import {
+  argumentOf,
+  checkKeys,
+  parseNumber,
+  ScriptError,
+  UnknownCommandError,
+  type Directive,
+} from '#node/conformance/raft/script.ts';
 
 export const QUORUM_COMMANDS: readonly string[] = ['committed', 'vote'];
 
@@ -24,7 +31,11 @@ function halvesOf(directive: Directive): Halves {
   const incoming = idsOf(directive, 'cfg');
   const isZero = argumentOf(directive, 'cfgj')?.values[0] === 'zero';
   const outgoing = isZero ? [] : idsOf(directive, 'cfgj');
-  return { incoming: sortedIds(incoming), outgoing: sortedIds(outgoing), mentioned: [...new Set([...incoming, ...outgoing])] };
+  return {
+    incoming: sortedIds(incoming),
+    outgoing: sortedIds(outgoing),
+    mentioned: [...new Set([...incoming, ...outgoing])],
+  };
 }
 
 const mismatch = (halves: Halves, values: readonly number[]): string =>
@@ -48,7 +59,9 @@ function describeAcks(halves: Halves, acked: ReadonlyMap<NodeId, number>): strin
   }
   const line = (id: NodeId): string => {
     const length = bars.get(id) ?? 0;
-    const graph = acked.has(id) ? `${'x'.repeat(length)}>${' '.repeat(n - length)}` : `?${' '.repeat(n)}`;
+    const graph = acked.has(id)
+      ? `${'x'.repeat(length)}>${' '.repeat(n - length)}`
+      : `?${' '.repeat(n)}`;
     return `${graph} ${String(indexOf(id)).padStart(5)}    (id=${hexId(id)})\n`;
   };
   return `${' '.repeat(n)}    idx\n${ids.map(line).join('')}`;
@@ -79,16 +92,22 @@ function committedOf({ incoming, outgoing }: Halves, acked: ReadonlyMap<NodeId, 
   const index = jointCommitted(incoming, outgoing, lookup);
   const others = [jointCommitted(outgoing, incoming, lookup)];
   if (outgoing.length === 0) others.push(jointCommitted(incoming, incoming, lookup));
-  for (const other of others) if (other !== index) throw new ScriptError(`committed index ${index}, seen otherwise ${other}`);
+  for (const other of others)
+    if (other !== index) throw new ScriptError(`committed index ${index}, seen otherwise ${other}`);
   return index;
 }
 
-const RESULT_TEXTS: Readonly<Record<VoteResult, string>> = { pending: 'VotePending', lost: 'VoteLost', won: 'VoteWon' };
+const RESULT_TEXTS: Readonly<Record<VoteResult, string>> = {
+  pending: 'VotePending',
+  lost: 'VoteLost',
+  won: 'VoteWon',
+};
 
 function runVote(directive: Directive): string {
   const halves = halvesOf(directive);
   const words = argumentOf(directive, 'votes')?.values ?? [];
-  if (words.some((word) => !['y', 'n', '_'].includes(word))) throw new ScriptError(`votes: ${words.join(',')}`);
+  if (words.some((word) => !['y', 'n', '_'].includes(word)))
+    throw new ScriptError(`votes: ${words.join(',')}`);
   if (words.length !== halves.mentioned.length)
     return mismatch(
       halves,
@@ -101,7 +120,8 @@ function runVote(directive: Directive): string {
   }
   const { incoming, outgoing } = halves;
   const result = jointVote(incoming, outgoing, votes);
-  if (jointVote(outgoing, incoming, votes) !== result) throw new ScriptError('the vote depends on the order of the halves');
+  if (jointVote(outgoing, incoming, votes) !== result)
+    throw new ScriptError('the vote depends on the order of the halves');
   if (outgoing.length === 0 && jointVote(incoming, incoming, votes) !== result)
     throw new ScriptError('joint with itself, the vote is another');
   return `${RESULT_TEXTS[result]}\n`;

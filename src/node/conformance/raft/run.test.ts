@@ -51,7 +51,9 @@ const LANGUAGE: Readonly<Record<string, readonly string[]>> = {
   'leave-joint': [],
 };
 
-const lines = (paths: readonly string[]): { readonly out: string[]; readonly passed: number; readonly failed: number } => {
+const lines = (
+  paths: readonly string[],
+): { readonly out: string[]; readonly passed: number; readonly failed: number } => {
   const out: string[] = [];
   return { out, ...runRaftConformance(paths, (line) => out.push(line)) };
 };
@@ -71,7 +73,10 @@ describe('scripts of the core', () => {
         for (const { key, hasValue } of args) if (hasValue) used.add(`${command} ${key}`);
       }
     }
-    const language = Object.entries(LANGUAGE).flatMap(([command, keys]) => [command, ...keys.map((key) => `${command} ${key}`)]);
+    const language = Object.entries(LANGUAGE).flatMap(([command, keys]) => [
+      command,
+      ...keys.map((key) => `${command} ${key}`),
+    ]);
     expect(language.filter((word) => !used.has(word))).toEqual([]);
   });
 
@@ -89,7 +94,8 @@ describe('scripts of the core', () => {
 
 describe('a script that is wrong', () => {
   it('shows what differs, with the line of the command', () => {
-    const script = '# comment\n\nadd-nodes 1 voters=(1) index=3\n----\nINFO 1 switched to configuration voters=(1)\nINFO nonsense\n';
+    const script =
+      '# comment\n\nadd-nodes 1 voters=(1) index=3\n----\nINFO 1 switched to configuration voters=(1)\nINFO nonsense\n';
     const problems = runScript(script);
     expect(problems[0]).toBe('line 3: add-nodes');
     expect(problems).toContain(' INFO 1 switched to configuration voters=(1)');
@@ -99,7 +105,11 @@ describe('a script that is wrong', () => {
 
   it.each([
     ['an unknown command', 'frobnicate 1\n----\nok\n', '+unknown command'],
-    ['the line of an unknown command', '\nfrobnicate 1\n----\nok\n', 'UnknownCommandError: line 2: unknown command frobnicate'],
+    [
+      'the line of an unknown command',
+      '\nfrobnicate 1\n----\nok\n',
+      'UnknownCommandError: line 2: unknown command frobnicate',
+    ],
     [
       'one about quorums',
       'vote cfg=(1) votes=(y)\n----\nVoteWon\n\nelect\n----\nok\n',
@@ -110,22 +120,55 @@ describe('a script that is wrong', () => {
       'simple\nv1\n----\nvoters=(1)\n1: StateProbe match=0 next=1\n\nhard\n----\nok\n',
       'UnknownCommandError: line 7: unknown command hard',
     ],
-    ['an unknown argument', 'add-nodes 1 voter=(1) index=3\n----\nok\n', '+ScriptError: line 1: add-nodes has no argument voter'],
-    ['no flag', 'add-nodes 1 prevote=yes\n----\nok\n', '+ScriptError: add-nodes prevote: yes is neither true nor false'],
-    ['two values for one', 'add-nodes 1 index=(1,2)\n----\nok\n', '+ScriptError: add-nodes: index needs one value'],
-    ['a type that does not exist', 'deliver-msgs 1 type=MsgWhat\n----\nok\n', '+ScriptError: unknown message type MsgWhat'],
-    ['a node that gets and loses', 'deliver-msgs 1 drop=(1)\n----\nok\n', '+ScriptError: a node cannot both get and lose messages'],
-    ['half a parenthesis', 'add-nodes 1 voters=(1\n----\nok\n', 'ScriptError: unbalanced parentheses in: add-nodes 1 voters=(1'],
+    [
+      'an unknown argument',
+      'add-nodes 1 voter=(1) index=3\n----\nok\n',
+      '+ScriptError: line 1: add-nodes has no argument voter',
+    ],
+    [
+      'no flag',
+      'add-nodes 1 prevote=yes\n----\nok\n',
+      '+ScriptError: add-nodes prevote: yes is neither true nor false',
+    ],
+    [
+      'two values for one',
+      'add-nodes 1 index=(1,2)\n----\nok\n',
+      '+ScriptError: add-nodes: index needs one value',
+    ],
+    [
+      'a type that does not exist',
+      'deliver-msgs 1 type=MsgWhat\n----\nok\n',
+      '+ScriptError: unknown message type MsgWhat',
+    ],
+    [
+      'a node that gets and loses',
+      'deliver-msgs 1 drop=(1)\n----\nok\n',
+      '+ScriptError: a node cannot both get and lose messages',
+    ],
+    [
+      'half a parenthesis',
+      'add-nodes 1 voters=(1\n----\nok\n',
+      'ScriptError: unbalanced parentheses in: add-nodes 1 voters=(1',
+    ],
     ['a node that does not exist', 'campaign 3\n----\nok\n', '+ScriptError: there is no node 3'],
     ['no number', 'campaign x\n----\nok\n', '+ScriptError: campaign: "x" is not a number'],
-    ['bad bootstrap', 'add-nodes 1 voters=(1)\n----\nok\n', '+index must be specified as > 1 due to bootstrap'],
-    ['a bad level', 'log-level loud\n----\nok\n', '+log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]'],
+    [
+      'bad bootstrap',
+      'add-nodes 1 voters=(1)\n----\nok\n',
+      '+index must be specified as > 1 due to bootstrap',
+    ],
+    [
+      'a bad level',
+      'log-level loud\n----\nok\n',
+      '+log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]',
+    ],
   ])('%s', (_name, script, line) => {
     expect(runScript(script)).toContain(line);
   });
 
   it('stops at an assertion of the core and says it', () => {
-    const script = 'add-nodes 1 voters=(1) index=3\n----\n\ncompact 1 9\n----\nok\n\ncampaign 1\n----\nok\n';
+    const script =
+      'add-nodes 1 voters=(1) index=3\n----\n\ncompact 1 9\n----\nok\n\ncampaign 1\n----\nok\n';
     const problems = runScript(script);
     expect(problems).toContain('+AssertionError: compaction at 9, the log ends at 3');
     expect(problems.join('\n')).not.toContain('campaign');

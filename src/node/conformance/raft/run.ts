@@ -27,12 +27,14 @@ function scriptsUnder(path: string): string[] {
 
 /** A script's kind follows from its commands. */
 function runnerOf(directives: readonly Directive[]): (directive: Directive) => string {
-  const uses = (commands: readonly string[]): boolean => directives.some(({ command }) => commands.includes(command));
+  const uses = (commands: readonly string[]): boolean =>
+    directives.some(({ command }) => commands.includes(command));
   if (uses(QUORUM_COMMANDS)) return quorumRunner();
   return uses(CONFCHANGE_COMMANDS) ? confChangeRunner() : interactionRunner();
 }
 
-const textOf = (error: unknown): string => (error instanceof Error ? `${error.name}: ${error.message}` : String(error));
+const textOf = (error: unknown): string =>
+  error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 
 /**
  * Runs one script's text.
@@ -48,7 +50,10 @@ export function runScript(text: string): readonly string[] {
       const result = attempt(run, directive);
       const actual = result.text.endsWith('\n') ? result.text : `${result.text}\n`;
       if (actual !== directive.expected)
-        problems.push(result.error ?? `line ${directive.line}: ${directive.command}`, ...diffLines(directive.expected, actual));
+        problems.push(
+          result.error ?? `line ${directive.line}: ${directive.command}`,
+          ...diffLines(directive.expected, actual),
+        );
       if (result.isBroken) break; // the world is in no state to go on with
     }
   } catch (error) {
@@ -71,7 +76,8 @@ function attempt(run: (directive: Directive) => string, directive: Directive): R
     return { text: run(directive), isBroken: false };
   } catch (error) {
     // A script may expect etcd's words for it, and nothing has changed.
-    if (error instanceof UnknownCommandError) return { text: 'unknown command', error: textOf(error), isBroken: false };
+    if (error instanceof UnknownCommandError)
+      return { text: 'unknown command', error: textOf(error), isBroken: false };
     return { text: textOf(error), isBroken: true };
   }
 }
@@ -80,7 +86,10 @@ function attempt(run: (directive: Directive) => string, directive: Directive): R
  * Runs all scripts of these files and folders.
  * @param out receives a line for each failing file, `FAIL path`, and its differences
  */
-export function runRaftConformance(paths: readonly string[], out: (line: string) => void): ConformanceCount {
+export function runRaftConformance(
+  paths: readonly string[],
+  out: (line: string) => void,
+): ConformanceCount {
   let passed = 0;
   let failed = 0;
   for (const path of paths.flatMap(scriptsUnder)) {

@@ -82,18 +82,23 @@ function parseArgument(word: string): Argument {
   if (at < 0) return { key: word, values: [], hasValue: false };
   const key = word.slice(0, at);
   const value = word.slice(at + 1);
-  if (value.startsWith('(') && value.endsWith(')')) return { key, values: splitValues(value.slice(1, -1)), hasValue: true };
+  if (value.startsWith('(') && value.endsWith(')'))
+    return { key, values: splitValues(value.slice(1, -1)), hasValue: true };
   return { key, values: [value], hasValue: true };
 }
 
 /** Reads the lines up to the end of the expected output. Returns it and the line after it. */
-function readExpected(lines: readonly string[], from: number): { readonly expected: string; readonly next: number } {
+function readExpected(
+  lines: readonly string[],
+  from: number,
+): { readonly expected: string; readonly next: number } {
   let i = from;
   const expected: string[] = [];
   if (lines[i] === '----') {
     // Two separators: blank lines are allowed until two more.
     i += 1;
-    while (i < lines.length && !(lines[i] === '----' && lines[i + 1] === '----')) expected.push(lines[i++] ?? '');
+    while (i < lines.length && !(lines[i] === '----' && lines[i + 1] === '----'))
+      expected.push(lines[i++] ?? '');
     i += 2;
   } else {
     while (i < lines.length && (lines[i] ?? '').trim() !== '') expected.push(lines[i++] ?? '');
@@ -110,43 +115,56 @@ export function parseScript(text: string): Directive[] {
     const line = i + 1;
     let head = (lines[i++] ?? '').trim();
     if (head === '' || head.startsWith('#')) continue;
-    while (head.endsWith('\\') && i < lines.length) head = `${head.slice(0, -1)} ${(lines[i++] ?? '').trim()}`;
+    while (head.endsWith('\\') && i < lines.length)
+      head = `${head.slice(0, -1)} ${(lines[i++] ?? '').trim()}`;
     const words = splitArguments(head);
     const input: string[] = [];
     while (i < lines.length && lines[i] !== '----') input.push(lines[i++] ?? '');
     if (i >= lines.length) throw new ScriptError(`line ${line}: no ---- after ${head}`);
     const { expected, next } = readExpected(lines, i + 1);
     i = next;
-    directives.push({ line, command: words[0] ?? '', args: words.slice(1).map(parseArgument), input: input.join('\n').trim(), expected });
+    directives.push({
+      line,
+      command: words[0] ?? '',
+      args: words.slice(1).map(parseArgument),
+      input: input.join('\n').trim(),
+      expected,
+    });
   }
   return directives;
 }
 
 /** The argument of this name, if there is one. */
-export const argumentOf = ({ args }: Directive, key: string): Argument | undefined => args.find((arg) => arg.key === key);
+export const argumentOf = ({ args }: Directive, key: string): Argument | undefined =>
+  args.find((arg) => arg.key === key);
 
 /** Refuses `key=value` arguments that the command does not have: a misspelt option must not pass for its default. */
 export function checkKeys({ line, command, args }: Directive, known: readonly string[]): void {
   const strange = args.find(({ key, hasValue }) => hasValue && !known.includes(key));
-  if (strange !== undefined) throw new ScriptError(`line ${line}: ${command} has no argument ${strange.key}`);
+  if (strange !== undefined)
+    throw new ScriptError(`line ${line}: ${command} has no argument ${strange.key}`);
 }
 
 /** Arguments without `=`, in order. */
-export const positionals = ({ args }: Directive): string[] => args.filter(({ hasValue }) => !hasValue).map(({ key }) => key);
+export const positionals = ({ args }: Directive): string[] =>
+  args.filter(({ hasValue }) => !hasValue).map(({ key }) => key);
 
 /** The one value of an argument; undefined without the argument. */
 export function valueOf(directive: Directive, key: string): string | undefined {
   const found = argumentOf(directive, key);
   if (found === undefined) return undefined;
   const [value] = found.values;
-  if (value === undefined || found.values.length !== 1) throw new ScriptError(`${directive.command}: ${key} needs one value`);
+  if (value === undefined || found.values.length !== 1)
+    throw new ScriptError(`${directive.command}: ${key} needs one value`);
   return value;
 }
 
 /** A whole number from 0. */
 export function parseNumber(text: string | undefined, what: string): number {
   if (text === undefined || !/^\d+$/.test(text))
-    throw new ScriptError(`${what}: ${text === undefined ? 'missing' : `"${text}"`} is not a number`);
+    throw new ScriptError(
+      `${what}: ${text === undefined ? 'missing' : `"${text}"`} is not a number`,
+    );
   return Number(text);
 }
 

@@ -29,18 +29,37 @@ async function leader(reader: RealClusterReader): Promise<string> {
 
 describe('the command line', () => {
   it('names certificates and the user as etcdctl does', () => {
-    expect(readArguments(['--attach', 'a:1', '--cacert', 'x', '--cert=y', '--key=z', '--user', 'root:p:q'])).toMatchObject({
+    expect(
+      readArguments([
+        '--attach',
+        'a:1',
+        '--cacert',
+        'x',
+        '--cert=y',
+        '--key=z',
+        '--user',
+        'root:p:q',
+      ]),
+    ).toMatchObject({
       access: { cacert: 'x', cert: 'y', key: 'z', user: 'root', password: 'p:q' },
     });
   });
 
   it('reads the ETCDCTL_ variables, but only for --attach', () => {
-    const env = { ETCDCTL_CACERT: 'x', ETCDCTL_CERT: 'y', ETCDCTL_KEY: 'z', ETCDCTL_USER: 'root:p', ETCDCTL_PASSWORD: '' };
+    const env = {
+      ETCDCTL_CACERT: 'x',
+      ETCDCTL_CERT: 'y',
+      ETCDCTL_KEY: 'z',
+      ETCDCTL_USER: 'root:p',
+      ETCDCTL_PASSWORD: '',
+    };
     expect(readArguments(['--attach', 'a:1', '--cacert', 'x'], env)).toMatchObject({
       attach: ['https://a:1'],
       access: { cacert: 'x', cert: 'y', key: 'z', user: 'root', password: 'p' },
     });
-    expect(readArguments(['--attach', 'a:1'], { ETCDCTL_INSECURE_TRANSPORT: 'false' })).toMatchObject({ attach: ['https://a:1'] });
+    expect(
+      readArguments(['--attach', 'a:1'], { ETCDCTL_INSECURE_TRANSPORT: 'false' }),
+    ).toMatchObject({ attach: ['https://a:1'] });
     expect(readArguments([], env)).toEqual(readArguments([]));
     expect(readArguments(['--attach', 'a:1', '--cacert', 'other'], env)).toMatchObject({
       message: expect.stringContaining('--cacert conflicts with ETCDCTL_CACERT'),
@@ -49,29 +68,46 @@ describe('the command line', () => {
 
   it('keeps a colon in the user name if the password is given separately', () => {
     const expected = { access: { user: 'a:b', password: 'p' } };
-    expect(readArguments(['--attach', 'a:1', '--user', 'a:b'], { ETCDCTL_PASSWORD: 'p' })).toMatchObject(expected);
-    expect(readArguments(['--attach', 'a:1', '--user', 'a:b', '--password', 'p'])).toMatchObject(expected);
+    expect(
+      readArguments(['--attach', 'a:1', '--user', 'a:b'], { ETCDCTL_PASSWORD: 'p' }),
+    ).toMatchObject(expected);
+    expect(readArguments(['--attach', 'a:1', '--user', 'a:b', '--password', 'p'])).toMatchObject(
+      expected,
+    );
   });
 
   it('uses the first scheme of the list for endpoints that have none', () => {
-    expect(readArguments(['--attach', 'a:1,HTTPS://b:2,c:3'])).toMatchObject({ attach: ['https://a:1', 'https://b:2', 'https://c:3'] });
-  });
-
-  it.each([[['--cacert', 'x']], [['--cert', 'y', '--key', 'z']]])('never connects without TLS when given %j', (flags) => {
-    expect(readArguments(['--attach', 'a:1,https://b:2', ...flags])).toMatchObject({ attach: ['https://a:1', 'https://b:2'] });
-    expect(readArguments(['--attach', 'a:1,HTTP://b:2', ...flags])).toMatchObject({
-      type: 'error',
-      message: expect.stringContaining('"HTTP://b:2" is unencrypted'),
+    expect(readArguments(['--attach', 'a:1,HTTPS://b:2,c:3'])).toMatchObject({
+      attach: ['https://a:1', 'https://b:2', 'https://c:3'],
     });
   });
+
+  it.each([[['--cacert', 'x']], [['--cert', 'y', '--key', 'z']]])(
+    'never connects without TLS when given %j',
+    (flags) => {
+      expect(readArguments(['--attach', 'a:1,https://b:2', ...flags])).toMatchObject({
+        attach: ['https://a:1', 'https://b:2'],
+      });
+      expect(readArguments(['--attach', 'a:1,HTTP://b:2', ...flags])).toMatchObject({
+        type: 'error',
+        message: expect.stringContaining('"HTTP://b:2" is unencrypted'),
+      });
+    },
+  );
 
   it.each([
     [['--user', 'root'], '--user needs --attach'],
     [['--attach', 'a:1', '--cert', 'x'], '--cert and --key need each other'],
     [['--attach', 'a:1', '--cacert', ''], '--cacert must not be empty'],
     [['--attach', 'a:1', '--password', 'p'], '--password needs --user'],
-    [['--attach', 'a:1', '--user', 'root'], '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.'],
-    [['--attach', 'a:1', '--user', ':p'], '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.'],
+    [
+      ['--attach', 'a:1', '--user', 'root'],
+      '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.',
+    ],
+    [
+      ['--attach', 'a:1', '--user', ':p'],
+      '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.',
+    ],
     [['--headless', '--cacert', 'x'], '--cacert is nothing for --headless'],
   ])('says what is wrong: %j', (args, message) => {
     expect(readArguments(args)).toMatchObject({ type: 'error', message });
@@ -96,7 +132,8 @@ for (const release of ETCD_RELEASES)
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints, {}, { name: 'root', password: 'p' });
       const member = await leader(reader);
-      const keys = (from: RealClusterReader) => readData(from, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
+      const keys = (from: RealClusterReader) =>
+        readData(from, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
       expect((await keys(reader)).error).toBeUndefined();
       for (const [path, body] of [
         ['user/add', { name: 'root', password: 'p' }],
@@ -104,7 +141,10 @@ for (const release of ETCD_RELEASES)
         ['user/grant', { user: 'root', role: 'root' }],
         ['enable', {}],
       ] as const)
-        await fetch(`${etcd.endpoints[0]}/v3/auth/${path}`, { method: 'POST', body: JSON.stringify(body) });
+        await fetch(`${etcd.endpoints[0]}/v3/auth/${path}`, {
+          method: 'POST',
+          body: JSON.stringify(body),
+        });
       expect((await keys(reader)).error).toBeUndefined();
       expect((await reader.look()).members[0]?.name).toBe('real-1');
 
@@ -125,18 +165,33 @@ for (const release of ETCD_RELEASES)
       ends.push(() => rmSync(folder, { recursive: true }));
       const etcd = await startEtcd(
         1,
-        [`--cert-file=${files.cert}`, `--key-file=${files.key}`, '--client-cert-auth', `--trusted-ca-file=${files.ca}`],
+        [
+          `--cert-file=${files.cert}`,
+          `--key-file=${files.key}`,
+          '--client-cert-auth',
+          `--trusted-ca-file=${files.ca}`,
+        ],
         release.program,
       );
       ends.push(etcd.stop);
       const [ca, cert, key] = [files.ca, files.cert, files.key].map((file) => readFileSync(file));
       const reader = readerFrom(etcd.endpoints, { ca, cert, key });
       const member = await leader(reader);
-      const found = await readData(reader, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
+      const found = await readData(reader, {
+        type: 'range',
+        member,
+        key: ALL,
+        rangeEnd: ALL,
+        revision: 0,
+        limit: 10,
+      });
       expect(found).toMatchObject({ error: undefined, revision: 1 });
       const writer = readerFrom(etcd.endpoints, { ca, cert, key }, undefined, true);
       const line = `etcdctl --endpoints=${etcd.endpoints[0]?.replace('https://', '')} put a b`;
-      expect(await runLine(writer, { type: 'line', line, agreed: true })).toMatchObject({ code: 0, printed: [{ text: 'OK\n' }] });
+      expect(await runLine(writer, { type: 'line', line, agreed: true })).toMatchObject({
+        code: 0,
+        printed: [{ text: 'OK\n' }],
+      });
       const trouble = async (urls: readonly string[], access: object) =>
         (await readerFrom(urls, access).look()).endpoints[0]?.trouble?.kind;
       expect(await trouble(etcd.endpoints, {})).toBe('not-trusted');
@@ -145,9 +200,13 @@ for (const release of ETCD_RELEASES)
       expect(await trouble(byName, { ca, cert, key })).toBe('wrong-name');
       const other = makeCertificates();
       ends.push(() => rmSync(other.folder, { recursive: true }));
-      expect(await trouble(etcd.endpoints, { ca, cert: readFileSync(other.cert), key: readFileSync(other.key) })).toBe(
-        'rejects-certificate',
-      );
+      expect(
+        await trouble(etcd.endpoints, {
+          ca,
+          cert: readFileSync(other.cert),
+          key: readFileSync(other.key),
+        }),
+      ).toBe('rejects-certificate');
       expect(
         await trouble(
           etcd.endpoints.map((url) => url.replace('https', 'http')),

@@ -20,8 +20,10 @@ const PEM_CERTIFICATE = /-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----/;
  * @throws Error if a setting cannot be used
  */
 export function readAccess({ ca, cert, key }: Pick<AttachQuery, 'ca' | 'cert' | 'key'>): Access {
-  if ((cert === '') !== (key === '')) throw new Error('a client certificate and its key must be given together');
-  if (ca !== '' && !PEM_CERTIFICATE.test(ca)) throw new Error('the CA file contains no certificate in PEM format');
+  if ((cert === '') !== (key === ''))
+    throw new Error('a client certificate and its key must be given together');
+  if (ca !== '' && !PEM_CERTIFICATE.test(ca))
+    throw new Error('the CA file contains no certificate in PEM format');
   const pem = (text: string): Buffer | undefined => (text === '' ? undefined : Buffer.from(text));
   const access = { ca: pem(ca), cert: pem(cert), key: pem(key) };
   createSecureContext(access);
@@ -30,4 +32,6 @@ export function readAccess({ ca, cert, key }: Pick<AttachQuery, 'ca' | 'cert' | 
 
 /** Returns the common name of the client certificate, which etcd takes as the user name. */
 export const commonNameOf = ({ cert }: Access = {}): string | undefined =>
-  cert === undefined ? undefined : [new X509Certificate(cert).toLegacyObject().subject?.CN].flat().at(-1);
+  cert === undefined
+    ? undefined
+    : [new X509Certificate(cert).toLegacyObject().subject?.CN].flat().at(-1);

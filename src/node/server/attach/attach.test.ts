@@ -3,7 +3,14 @@ import { createServer, type AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type RealCluster } from '#protocol/remote.ts';
+import {
+  ATTACH_PATH,
+  ATTACHED_PATH,
+  readWithBytes,
+  textWithBytes,
+  type AttachAnswer,
+  type RealCluster,
+} from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readArguments } from '#node/server/arguments.ts';
 import { AttachedAnswers } from '#node/server/attach/page-answers.ts';
@@ -33,7 +40,10 @@ const post = async (url: string, body: unknown): Promise<unknown> =>
   (await fetch(url, { method: 'POST', body: JSON.stringify(body) })).json();
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-async function lookUntil(reader: RealClusterReader, holds: (cluster: RealCluster) => boolean): Promise<RealCluster> {
+async function lookUntil(
+  reader: RealClusterReader,
+  holds: (cluster: RealCluster) => boolean,
+): Promise<RealCluster> {
   for (;;) {
     const cluster = await reader.look();
     if (holds(cluster)) return cluster;
@@ -43,11 +53,16 @@ async function lookUntil(reader: RealClusterReader, holds: (cluster: RealCluster
 
 describe('endpoints', () => {
   it('are read as etcdctl reads them', () => {
-    expect(readArguments(['--attach', 'http://10.0.0.5:2379/, b:2479,b:2479,https://[::1]:1'])).toMatchObject({
+    expect(
+      readArguments(['--attach', 'http://10.0.0.5:2379/, b:2479,b:2479,https://[::1]:1']),
+    ).toMatchObject({
       type: 'site',
       attach: ['http://10.0.0.5:2379', 'http://b:2479', 'https://[::1]:1'],
     });
-    expect(readArguments(['--attach', 'a:1', '--client-port', '1'])).toMatchObject({ type: 'site', clientPort: 1 });
+    expect(readArguments(['--attach', 'a:1', '--client-port', '1'])).toMatchObject({
+      type: 'site',
+      clientPort: 1,
+    });
   });
 
   it.each([
@@ -58,7 +73,10 @@ describe('endpoints', () => {
     [['--attach', 'a:1', '--host', '0.0.0.0'], 'to this machine alone'],
     [['--attach', 'a:1', '--headless'], '--attach is nothing for --headless'],
   ])('that are none are refused: %j', (args, message) => {
-    expect(readArguments(args)).toMatchObject({ type: 'error', message: expect.stringContaining(message) });
+    expect(readArguments(args)).toMatchObject({
+      type: 'error',
+      message: expect.stringContaining(message),
+    });
   });
 
   it('that are no etcd are told apart', async () => {
@@ -68,10 +86,13 @@ describe('endpoints', () => {
       else response.writeHead(404).end('404 page not found');
     });
     const peers = await serve((request, response) => {
-      if (request.url === '/version') response.end('{"etcdserver":"3.10.1","etcdcluster":"3.10.0"}');
+      if (request.url === '/version')
+        response.end('{"etcdserver":"3.10.1","etcdcluster":"3.10.0"}');
       else response.writeHead(404).end('404 page not found');
     });
-    const elsewhere = await serve((_request, response) => void response.writeHead(302, { location: `${page}/` }).end());
+    const elsewhere = await serve(
+      (_request, response) => void response.writeHead(302, { location: `${page}/` }).end(),
+    );
     const rude = createServer((socket) => void socket.destroy());
     await new Promise<void>((resolve) => rude.listen(0, '127.0.0.1', resolve));
     const rudePort = (rude.address() as AddressInfo).port; // as above
@@ -102,7 +123,11 @@ describe('endpoints', () => {
 });
 
 describe('the page of a real cluster', () => {
-  const ask = async (url: string, headers: Readonly<Record<string, string>>, body = '{"type":"look"}') => {
+  const ask = async (
+    url: string,
+    headers: Readonly<Record<string, string>>,
+    body = '{"type":"look"}',
+  ) => {
     const response = await fetch(url, { method: 'POST', headers, body });
     return [response.status, await response.text()] as const;
   };
@@ -116,32 +141,63 @@ describe('the page of a real cluster', () => {
     const address = `${site}${ATTACHED_PATH}?secret=${secret}`;
     const nothing = { mayWrite: false, id: '', members: [], endpoints: [] };
     expect(await ask(address, { origin: site })).toEqual([200, JSON.stringify(nothing)]);
-    expect(await ask(address, { origin: 'http://elsewhere.example' })).toEqual([403, 'only the page of this server may ask for this\n']);
-    expect(await ask(`${site}${ATTACHED_PATH}?secret=${'0'.repeat(32)}`, { origin: site })).toEqual([
+    expect(await ask(address, { origin: 'http://elsewhere.example' })).toEqual([
       403,
-      'the secret is not that of the printed address\n',
+      'only the page of this server may ask for this\n',
     ]);
-    for (const body of ['', 'x', '{"type":"put"}', '{"type":"range","member":"1","key":"a","rangeEnd":"","limit":1,"revision":0}'])
+    expect(await ask(`${site}${ATTACHED_PATH}?secret=${'0'.repeat(32)}`, { origin: site })).toEqual(
+      [403, 'the secret is not that of the printed address\n'],
+    );
+    for (const body of [
+      '',
+      'x',
+      '{"type":"put"}',
+      '{"type":"range","member":"1","key":"a","rangeEnd":"","limit":1,"revision":0}',
+    ])
       expect(await ask(address, { origin: site }, body)).toEqual([400, 'not understood\n']);
-    expect(await ask(address, { origin: site }, `"${'x'.repeat(1024 * 1024)}"`)).toEqual([400, 'not understood\n']);
+    expect(await ask(address, { origin: site }, `"${'x'.repeat(1024 * 1024)}"`)).toEqual([
+      400,
+      'not understood\n',
+    ]);
   });
 
   it('is given to a page with the secret of the printed address that names a cluster', async () => {
-    const answers = new AttachedAnswers({ secret: 'known', readerOf: ({ endpoints }) => readerFrom(readEndpoints(endpoints)) });
+    const answers = new AttachedAnswers({
+      secret: 'known',
+      readerOf: ({ endpoints }) => readerFrom(readEndpoints(endpoints)),
+    });
     const site = await serve((request, response) => {
       if (!answers.answer(request, response)) response.writeHead(404).end('no');
     });
-    const query = { endpoints: 'http://127.0.0.1:1', user: '', password: '', ca: '', cert: '', key: '' };
-    const attach = (secret: string, body: object) => ask(`${site}${ATTACH_PATH}?secret=${secret}`, { origin: site }, JSON.stringify(body));
+    const query = {
+      endpoints: 'http://127.0.0.1:1',
+      user: '',
+      password: '',
+      ca: '',
+      cert: '',
+      key: '',
+    };
+    const attach = (secret: string, body: object) =>
+      ask(`${site}${ATTACH_PATH}?secret=${secret}`, { origin: site }, JSON.stringify(body));
     expect((await attach('other', query))[0]).toBe(403);
     expect(await attach('known', {})).toEqual([400, 'not understood\n']);
-    const refused = JSON.parse((await attach('known', { ...query, endpoints: 'ftp://a' }))[1]) as AttachAnswer;
+    const refused = JSON.parse(
+      (await attach('known', { ...query, endpoints: 'ftp://a' }))[1],
+    ) as AttachAnswer;
     expect(refused).toMatchObject({ type: 'error', problem: 'address' });
-    const unencrypted = JSON.parse((await attach('known', { ...query, ca: 'a certificate' }))[1]) as AttachAnswer;
-    expect(unencrypted).toMatchObject({ type: 'error', problem: 'address', detail: expect.stringContaining('is unencrypted') });
+    const unencrypted = JSON.parse(
+      (await attach('known', { ...query, ca: 'a certificate' }))[1],
+    ) as AttachAnswer;
+    expect(unencrypted).toMatchObject({
+      type: 'error',
+      problem: 'address',
+      detail: expect.stringContaining('is unencrypted'),
+    });
     const given = JSON.parse((await attach('known', query))[1]) as AttachAnswer;
     if (given.type !== 'ok') throw new Error(given.problem);
-    const [status, text] = await ask(`${site}${ATTACHED_PATH}?secret=${given.secret}`, { origin: site });
+    const [status, text] = await ask(`${site}${ATTACHED_PATH}?secret=${given.secret}`, {
+      origin: site,
+    });
     expect([status, text]).toEqual([200, expect.stringContaining('"kind":"refused"')]);
     // The one secret opens nothing of the other.
     expect((await ask(`${site}${ATTACHED_PATH}?secret=known`, { origin: site }))[0]).toBe(403);
@@ -162,7 +218,8 @@ for (const release of ETCD_RELEASES)
       ends.push(etcd.stop);
       const [one = '', two = '', three = ''] = etcd.endpoints;
       const reader = readerFrom([one, two]);
-      const led = ({ members }: RealCluster): boolean => members.filter(({ status }) => (status?.leader ?? '') !== '').length === 2;
+      const led = ({ members }: RealCluster): boolean =>
+        members.filter(({ status }) => (status?.leader ?? '') !== '').length === 2;
       await lookUntil(reader, led);
       await post(`${one}/v3/kv/put`, { key: base64('a'), value: base64('b') });
       const { members, endpoints } = await lookUntil(
@@ -172,10 +229,18 @@ for (const release of ETCD_RELEASES)
       expect(members.map(({ name }) => name)).toEqual(['real-1', 'real-2', 'real-3']);
       expect(endpoints.map(({ trouble }) => trouble)).toEqual([undefined, undefined]);
       const member = (name: string) => members.find((each) => each.name === name);
-      expect(member('real-1')?.status).toMatchObject({ version: expect.stringMatching(/^3\./), revision: 2, quota: 2_147_483_648 });
+      expect(member('real-1')?.status).toMatchObject({
+        version: expect.stringMatching(/^3\./),
+        revision: 2,
+        quota: 2_147_483_648,
+      });
       expect(member('real-1')?.endpoints).toEqual([one]);
       // It was not given, and so is not asked.
-      expect(member('real-3')).toMatchObject({ status: undefined, endpoints: [], clientUrls: [three] });
+      expect(member('real-3')).toMatchObject({
+        status: undefined,
+        endpoints: [],
+        clientUrls: [three],
+      });
       const indexes = (cluster: RealCluster) => cluster.members.map(({ status }) => status?.index);
       const before = indexes(await reader.look());
       for (let i = 0; i < 5; i++) await reader.look();
@@ -183,8 +248,15 @@ for (const release of ETCD_RELEASES)
 
       await etcd.kill(1);
       const after = await reader.look();
-      expect(after.endpoints[1]).toEqual({ url: two, id: member('real-2')?.id, trouble: { kind: 'refused', detail: expect.any(String) } });
-      expect(after.members.find(({ name }) => name === 'real-2')).toMatchObject({ status: undefined, endpoints: [two] });
+      expect(after.endpoints[1]).toEqual({
+        url: two,
+        id: member('real-2')?.id,
+        trouble: { kind: 'refused', detail: expect.any(String) },
+      });
+      expect(after.members.find(({ name }) => name === 'real-2')).toMatchObject({
+        status: undefined,
+        endpoints: [two],
+      });
     });
 
     it('gives its keys, and the versions of one', async () => {
@@ -192,23 +264,51 @@ for (const release of ETCD_RELEASES)
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const reader = readerFrom([url]);
-      const { members } = await lookUntil(reader, (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '');
+      const { members } = await lookUntil(
+        reader,
+        (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '',
+      );
       const member = members[0]?.id ?? '';
-      for (const value of ['1', '2', '3']) await post(`${url}/v3/kv/put`, { key: base64('é'), value: base64(value) });
+      for (const value of ['1', '2', '3'])
+        await post(`${url}/v3/kv/put`, { key: base64('é'), value: base64(value) });
       await post(`${url}/v3/kv/put`, { key: 'AP8=', value: base64('x'.repeat(100_000)) });
-      const found = await readData(reader, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
+      const found = await readData(reader, {
+        type: 'range',
+        member,
+        key: ALL,
+        rangeEnd: ALL,
+        revision: 0,
+        limit: 10,
+      });
       expect(found).toMatchObject({ type: 'range', error: undefined, revision: 5, count: 2 });
       if (found.type !== 'range') throw new Error(found.type);
-      expect(found.keys.map(({ key, size, version, modRevision }) => [...key, size, version, modRevision])).toEqual([
+      expect(
+        found.keys.map(({ key, size, version, modRevision }) => [
+          ...key,
+          size,
+          version,
+          modRevision,
+        ]),
+      ).toEqual([
         [0, 255, 100_000, 1, 5],
         [...utf8('é'), 1, 3, 4],
       ]);
       expect(found.keys[0]?.value.length).toBe(64 * 1024);
 
       const changes = async (limit: number) => {
-        const read = await readData(reader, { type: 'changes', member, key: utf8('é'), rangeEnd: NO_END, before: 0, limit });
+        const read = await readData(reader, {
+          type: 'changes',
+          member,
+          key: utf8('é'),
+          rangeEnd: NO_END,
+          before: 0,
+          limit,
+        });
         if (read.type !== 'changes') throw new Error(read.type);
-        const values = read.changes.map(({ value, before }) => [fromUtf8(value), before === undefined ? undefined : fromUtf8(before)]);
+        const values = read.changes.map(({ value, before }) => [
+          fromUtf8(value),
+          before === undefined ? undefined : fromUtf8(before),
+        ]);
         return [read.more, values];
       };
       expect(await changes(9)).toEqual([
@@ -237,11 +337,20 @@ for (const release of ETCD_RELEASES)
         ['enable', {}],
       ] as const)
         await post(`${url}/v3/auth/${path}`, body);
-      const refused = await readData(reader, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
+      const refused = await readData(reader, {
+        type: 'range',
+        member,
+        key: ALL,
+        rangeEnd: ALL,
+        revision: 0,
+        limit: 10,
+      });
       expect(refused.error).toBe('etcdserver: user name is empty');
       // Newer ones tell nobody else their status either.
       const { members: known, endpoints } = await reader.look();
-      expect(known[0]?.name ?? endpoints[0]?.trouble?.detail).toMatch(/^real-1$|^etcdserver: user name is empty$/);
+      expect(known[0]?.name ?? endpoints[0]?.trouble?.detail).toMatch(
+        /^real-1$|^etcdserver: user name is empty$/,
+      );
     });
 
     it('tells of a learner, and of an alarm', async () => {
@@ -252,10 +361,19 @@ for (const release of ETCD_RELEASES)
       await lookUntil(reader, (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '');
       // Its database grows when it is written, which is only after a while: fast writes alone do not fill it.
       const value = base64('x'.repeat(50_000));
-      while (!JSON.stringify(await post(`${url}/v3/kv/put`, { key: base64('a'), value })).includes('space exceeded'))
+      while (
+        !JSON.stringify(await post(`${url}/v3/kv/put`, { key: base64('a'), value })).includes(
+          'space exceeded',
+        )
+      )
         await new Promise((resolve) => setTimeout(resolve, 20));
-      await post(`${url}/v3/cluster/member/add`, { peerURLs: ['http://127.0.0.1:1'], isLearner: true });
-      const { members } = await lookUntil(reader, ({ members: all }) => all.some(({ alarms }) => alarms.length > 0));
+      await post(`${url}/v3/cluster/member/add`, {
+        peerURLs: ['http://127.0.0.1:1'],
+        isLearner: true,
+      });
+      const { members } = await lookUntil(reader, ({ members: all }) =>
+        all.some(({ alarms }) => alarms.length > 0),
+      );
       expect(members.map(({ name, isLearner, alarms }) => [name, isLearner, alarms])).toEqual([
         ['', true, []],
         ['real-1', false, ['NOSPACE']],

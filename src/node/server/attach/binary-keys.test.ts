@@ -15,7 +15,10 @@ import { startEtcd } from '#node/server/testing/real-etcd.ts';
 import { deleteLine, putLine } from '#protocol/data/key-commands.ts';
 import { txnLine } from '#protocol/data/txn-text.ts';
 
-const BASH = { isMissing: spawnSync('bash', ['-c', ':']).status !== 0, skipReason: 'bash is not installed' };
+const BASH = {
+  isMissing: spawnSync('bash', ['-c', ':']).status !== 0,
+  skipReason: 'bash is not installed',
+};
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
@@ -26,12 +29,20 @@ afterEach(async () => {
 async function drain(endpoint: string): Promise<readonly (readonly string[])[]> {
   const body = JSON.stringify({ key: 'AA==', range_end: 'AA==', prev_kv: true });
   const response = await fetch(`${endpoint}/v3/kv/deleterange`, { method: 'POST', body });
-  const { prev_kvs: pairs = [] } = (await response.json()) as { prev_kvs?: { key: string; value?: string }[] }; // a DeleteRangeResponse
+  const { prev_kvs: pairs = [] } = (await response.json()) as {
+    prev_kvs?: { key: string; value?: string }[];
+  }; // a DeleteRangeResponse
   return pairs.map(({ key, value = '' }) => [key, value]);
 }
 
-async function checkCommands(endpoint: string, program: string, run: (line: string) => unknown, numRuns: number): Promise<void> {
-  const etcdctl = (...words: readonly string[]): string => [program, `--endpoints=${endpoint}`, ...words].join(' ');
+async function checkCommands(
+  endpoint: string,
+  program: string,
+  run: (line: string) => unknown,
+  numRuns: number,
+): Promise<void> {
+  const etcdctl = (...words: readonly string[]): string =>
+    [program, `--endpoints=${endpoint}`, ...words].join(' ');
   const examples: [Bytes, Bytes][] = [
     [Uint8Array.of(0x61, 0xff), utf8('ÿ')],
     [utf8('-a\0b'), utf8('')],
@@ -46,7 +57,12 @@ async function checkCommands(endpoint: string, program: string, run: (line: stri
       }
       expect(await drain(endpoint)).toEqual([[base64(key), base64(value)]]);
 
-      const put = { type: 'put', key: fromUtf8(key), value: fromUtf8(value), prefix: false } as const;
+      const put = {
+        type: 'put',
+        key: fromUtf8(key),
+        value: fromUtf8(value),
+        prefix: false,
+      } as const;
       await run(txnLine(etcdctl('txn'), { compares: [], success: [put], failure: [] }));
       expect(await drain(endpoint)).toEqual([[base64(utf8(put.key)), base64(utf8(put.value))]]);
     }),
@@ -68,16 +84,26 @@ for (const release of ETCD_RELEASES)
       const endpoint = await start();
       const reader = readerFrom([endpoint], {}, undefined, true);
       const run = async (line: string): Promise<void> => {
-        expect(await runLine(reader, { type: 'line', line, agreed: false })).toMatchObject({ changes: true });
-        expect(await runLine(reader, { type: 'line', line, agreed: true })).toMatchObject({ code: 0 });
+        expect(await runLine(reader, { type: 'line', line, agreed: false })).toMatchObject({
+          changes: true,
+        });
+        expect(await runLine(reader, { type: 'line', line, agreed: true })).toMatchObject({
+          code: 0,
+        });
       };
       await checkCommands(endpoint, 'etcdctl', run, 25);
     });
 
     it('are put and deleted exactly by the same commands in bash', async (context) => {
-      const client = ETCDCTL_RELEASES.find(({ version }) => version === release.version) ?? ETCDCTL_RELEASES[0];
+      const client =
+        ETCDCTL_RELEASES.find(({ version }) => version === release.version) ?? ETCDCTL_RELEASES[0];
       if (client === undefined) throw new Error('no etcdctl release is listed');
       skipIfMissing(context, BASH, client);
-      await checkCommands(await start(), '"$0"', (line) => execFileSync('bash', ['--norc', '-c', line, client.program]), 5);
+      await checkCommands(
+        await start(),
+        '"$0"',
+        (line) => execFileSync('bash', ['--norc', '-c', line, client.program]),
+        5,
+      );
     });
   });

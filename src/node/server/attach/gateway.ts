@@ -22,5 +22,10 @@ export function gatewayAsker(access: Access = {}): AskGateway {
 }
 
 /** A reader that sends its requests from this process. @param mayWrite allows requests that change the cluster */
-export const readerFrom = (urls: readonly string[], access?: Access, user?: User, mayWrite?: boolean): RealClusterReader =>
+export const readerFrom = (
+  urls: readonly string[],
+  access?: Access,
+  user?: User,
+  mayWrite?: boolean,
+): RealClusterReader =>
   new RealClusterReader(urls, gatewayAsker(access), user, mayWrite, commonNameOf(access));

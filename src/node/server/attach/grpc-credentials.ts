@@ -38,7 +38,10 @@ export class ClosableCredentials extends ChannelCredentials {
 
   override _createSecureConnector(): experimental.SecureConnector {
     return {
-      connect: async (socket) => ({ socket: await this.#handshake(socket), secure: this._isSecure() }),
+      connect: async (socket) => ({
+        socket: await this.#handshake(socket),
+        secure: this._isSecure(),
+      }),
       waitForReady: () => Promise.resolve(),
       getCallCredentials: () => CallCredentials.createEmpty(),
       destroy: () => undefined,
@@ -51,7 +54,13 @@ export class ClosableCredentials extends ChannelCredentials {
     if (!this._isSecure()) return plain;
     const host = this.#url.hostname.replace(/^\[|\]$/g, '');
     // SNI does not allow IP addresses.
-    const secure = connect({ ...this.#access, socket: plain, host, servername: isIP(host) === 0 ? host : '', ALPNProtocols: ['h2'] });
+    const secure = connect({
+      ...this.#access,
+      socket: plain,
+      host,
+      servername: isIP(host) === 0 ? host : '',
+      ALPNProtocols: ['h2'],
+    });
     this.#track(secure);
     await once(secure, 'secureConnect');
     return secure;

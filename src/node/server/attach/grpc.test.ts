@@ -32,7 +32,10 @@ async function listen(server: Server): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`; // it listens on a port
 }
 
-async function lookUntil(reader: RealClusterReader, holds: (cluster: RealCluster) => boolean): Promise<RealCluster> {
+async function lookUntil(
+  reader: RealClusterReader,
+  holds: (cluster: RealCluster) => boolean,
+): Promise<RealCluster> {
   for (;;) {
     const cluster = await reader.look();
     if (holds(cluster)) return cluster;
@@ -40,23 +43,32 @@ async function lookUntil(reader: RealClusterReader, holds: (cluster: RealCluster
   }
 }
 
-const hasLeader = ({ members }: RealCluster): boolean => members.some(({ status }) => (status?.leader ?? '') !== '');
-const firstMember = async (reader: RealClusterReader): Promise<string> => (await lookUntil(reader, hasLeader)).members[0]?.id ?? '';
+const hasLeader = ({ members }: RealCluster): boolean =>
+  members.some(({ status }) => (status?.leader ?? '') !== '');
+const firstMember = async (reader: RealClusterReader): Promise<string> =>
+  (await lookUntil(reader, hasLeader)).members[0]?.id ?? '';
 
 async function etcdctl(reader: RealClusterReader, url: string, words: string): Promise<string> {
-  const { printed } = await runLine(reader, { type: 'line', line: `etcdctl --endpoints=${new URL(url).host} ${words}`, agreed: true });
+  const { printed } = await runLine(reader, {
+    type: 'line',
+    line: `etcdctl --endpoints=${new URL(url).host} ${words}`,
+    agreed: true,
+  });
   return printed.map(({ text }) => text).join('');
 }
 
 async function enableAuth(reader: RealClusterReader, url: string): Promise<void> {
-  for (const words of ['user add root:p', 'role add root', 'user grant-role root root']) await etcdctl(reader, url, words);
+  for (const words of ['user add root:p', 'role add root', 'user grant-role root root'])
+    await etcdctl(reader, url, words);
   expect(await etcdctl(reader, url, 'auth enable')).toBe('Authentication Enabled\n');
 }
 
 it.each(['http', 'https'])('closes its socket when an %s handshake times out', async (scheme) => {
   const server = createServer();
   const url = `${scheme}://${await listen(server)}`;
-  const closed = new Promise((resolve) => server.on('connection', (socket: Socket) => socket.resume().on('close', resolve)));
+  const closed = new Promise((resolve) =>
+    server.on('connection', (socket: Socket) => socket.resume().on('close', resolve)),
+  );
   expect(await gatewayAsker()({ ...PUT, url, millis: 2500 })).toMatchObject({ kind: 'silent' });
   await closed;
 });
@@ -66,19 +78,30 @@ it('does not resend a write when the connection drops', async () => {
   const server = createHttp2Server()
     .on('connection', () => connections++)
     .on('stream', (stream) => stream.session?.destroy());
-  expect(await gatewayAsker()({ ...PUT, url: `http://${await listen(server)}` })).toMatchObject({ kind: 'failed' });
+  expect(await gatewayAsker()({ ...PUT, url: `http://${await listen(server)}` })).toMatchObject({
+    kind: 'failed',
+  });
   expect(connections).toBe(1);
 });
 
 it('receives more than the default 4 MiB, and reports a response above its own limit', async () => {
   const { response: codec } = KVService.Put;
-  const prevKv = { key: ALL.key, value: new Uint8Array(5_000_000), createRevision: 1n, modRevision: 1n, version: 1n, lease: 0n };
+  const prevKv = {
+    key: ALL.key,
+    value: new Uint8Array(5_000_000),
+    createRevision: 1n,
+    modRevision: 1n,
+    version: 1n,
+    lease: 0n,
+  };
   const message = codec.encode(codec.create({ prevKv })).finish();
   let announced = message.length;
   const server = createHttp2Server((_request, response) => {
     const prefix = Buffer.alloc(5);
     prefix.writeUInt32BE(announced, 1);
-    response.writeHead(200, { 'content-type': 'application/grpc' }).addTrailers({ 'grpc-status': '0' });
+    response
+      .writeHead(200, { 'content-type': 'application/grpc' })
+      .addTrailers({ 'grpc-status': '0' });
     response.end(Buffer.concat([prefix, message]));
   });
   const url = `http://${await listen(server)}`;
@@ -103,27 +126,48 @@ for (const release of ETCD_RELEASES)
       const reader = readerFrom([url], {}, undefined, true);
       const member = await firstMember(reader);
       expect(await etcdctl(reader, url, 'put a 1')).toBe('OK\n');
-      expect(await readData(reader, { type: 'changes', member, ...ALL, before: 0 })).toMatchObject({ changes: [{ modRevision: 2 }] });
+      expect(await readData(reader, { type: 'changes', member, ...ALL, before: 0 })).toMatchObject({
+        changes: [{ modRevision: 2 }],
+      });
       const lease = /lease (\w+) granted/.exec(await etcdctl(reader, url, 'lease grant 60'))?.[1];
-      expect(await etcdctl(reader, url, `lease keep-alive --once ${lease}`)).toContain('keepalived with TTL(60)');
-      expect(await readData(reader, { type: 'auth', member })).toMatchObject({ error: undefined, enabled: false });
+      expect(await etcdctl(reader, url, `lease keep-alive --once ${lease}`)).toContain(
+        'keepalived with TTL(60)',
+      );
+      expect(await readData(reader, { type: 'auth', member })).toMatchObject({
+        error: undefined,
+        enabled: false,
+      });
       expect(proxied).toBe(0);
     });
 
     it('authenticates by common name, which the JSON gateway rejects', async () => {
       const { folder, ...files } = makeCertificates('root');
       cleanups.push(() => rmSync(folder, { recursive: true }));
-      const flags = [`--cert-file=${files.cert}`, `--key-file=${files.key}`, '--client-cert-auth', `--trusted-ca-file=${files.ca}`];
+      const flags = [
+        `--cert-file=${files.cert}`,
+        `--key-file=${files.key}`,
+        '--client-cert-auth',
+        `--trusted-ca-file=${files.ca}`,
+      ];
       const etcd = await startEtcd(1, flags, release.program);
       cleanups.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
-      const access = { ca: readFileSync(files.ca), cert: readFileSync(files.cert), key: readFileSync(files.key) };
+      const access = {
+        ca: readFileSync(files.ca),
+        cert: readFileSync(files.cert),
+        key: readFileSync(files.key),
+      };
       const reader = readerFrom([url], access, undefined, true);
       const member = await firstMember(reader);
       await enableAuth(reader, url);
       expect(await etcdctl(reader, url, 'put a 1')).toBe('OK\n');
-      expect(await readData(reader, { type: 'range', member, ...ALL, revision: 0 })).toMatchObject({ error: undefined, count: 1 });
-      expect(await readData(reader, { type: 'changes', member, ...ALL, before: 0 })).toMatchObject({ changes: [{ modRevision: 2 }] });
+      expect(await readData(reader, { type: 'range', member, ...ALL, revision: 0 })).toMatchObject({
+        error: undefined,
+        count: 1,
+      });
+      expect(await readData(reader, { type: 'changes', member, ...ALL, before: 0 })).toMatchObject({
+        changes: [{ modRevision: 2 }],
+      });
       expect(await readData(reader, { type: 'watchers' })).toMatchObject({ counts: [{ member }] });
 
       const overHttp = new RealClusterReader([url], (question) => askOverHttp(question, access));
@@ -140,8 +184,12 @@ for (const release of ETCD_RELEASES)
       await enableAuth(signedIn, url);
       expect(await etcdctl(signedIn, url, 'put a 1')).toBe('OK\n');
       await etcd.kill(1);
-      expect((await lookUntil(signedIn, (cluster) => !hasLeader(cluster))).isSignInBlocked).toBeUndefined();
-      expect(await readData(signedIn, { type: 'range', member, ...ALL, revision: 0 })).toMatchObject({ error: undefined, count: 1 });
+      expect(
+        (await lookUntil(signedIn, (cluster) => !hasLeader(cluster))).isSignInBlocked,
+      ).toBeUndefined();
+      expect(
+        await readData(signedIn, { type: 'range', member, ...ALL, revision: 0 }),
+      ).toMatchObject({ error: undefined, count: 1 });
 
       expect(await readerFrom(etcd.endpoints, {}, user).look()).toMatchObject({
         isSignInBlocked: true,

@@ -38,23 +38,34 @@ interface CallStatus {
 }
 
 /** The codes that grpc-js reports for a broken connection or an unreadable response. */
-const TRANSPORT_CODES: ReadonlySet<number> = new Set([Code.Canceled, Code.Internal, Code.Unavailable]);
+const TRANSPORT_CODES: ReadonlySet<number> = new Set([
+  Code.Canceled,
+  Code.Internal,
+  Code.Unavailable,
+]);
 
 /**
  * Makes one call on its own channel. A shared channel would back off after a failure, and so report a member as down
  * after it has recovered.
  * @returns undefined if the endpoint cannot be reached over gRPC, in which case etcd has not received the request
  */
-export async function askOverGrpc(method: Method, question: GatewayQuestion, access: Access): Promise<GatewayAnswer | undefined> {
+export async function askOverGrpc(
+  method: Method,
+  question: GatewayQuestion,
+  access: Access,
+): Promise<GatewayAnswer | undefined> {
   const request = messageFromJson(method.requestType, JSON.stringify(question.body));
-  if (request.type === 'error') return { type: 'trouble', kind: 'failed', detail: request.message, code: Code.InvalidArgument };
+  if (request.type === 'error')
+    return { type: 'trouble', kind: 'failed', detail: request.message, code: Code.InvalidArgument };
   const deadline = Date.now() + question.millis;
   const credentials = new ClosableCredentials(new URL(question.url), access);
   const client = new Client(`dns:${addressOf(question.url)}`, credentials, CHANNEL_OPTIONS);
   try {
     const state = await connect(client, deadline);
     if (state === 'timeout') return timedOut(question.millis);
-    return state === 'ready' ? await call(client, method, request.message, question, deadline) : undefined;
+    return state === 'ready'
+      ? await call(client, method, request.message, question, deadline)
+      : undefined;
   } finally {
     client.close();
     credentials.closeSockets();
@@ -68,12 +79,15 @@ async function connect(client: Client, deadline: number): Promise<'ready' | 'fai
     const state = channel.getConnectivityState(true);
     if (state === connectivityState.READY) return 'ready';
     if (state === connectivityState.TRANSIENT_FAILURE) return 'failed';
-    const error = await new Promise((resolve) => channel.watchConnectivityState(state, deadline, resolve));
+    const error = await new Promise((resolve) =>
+      channel.watchConnectivityState(state, deadline, resolve),
+    );
     if (error !== undefined) return 'timeout';
   }
 }
 
-const isGrpc = (metadata: Metadata): boolean => String(metadata.get('content-type')).startsWith('application/grpc');
+const isGrpc = (metadata: Metadata): boolean =>
+  String(metadata.get('content-type')).startsWith('application/grpc');
 
 /** Sends one message and collects the responses. On the wire, every kind of call is a bidirectional stream. */
 function call(
@@ -102,20 +116,35 @@ function call(
     // After a failure, 'error' is emitted before 'end'.
     stream.on('end', () => resolve(responses.answer(200)));
     stream.on('error', (status: CallStatus) => {
-      const endsStream = status.code === Code.DeadlineExceeded && until !== undefined && responses.text !== '';
-      resolve(endsStream ? responses.answer(200) : troubleOf(status, speaksGrpc || isGrpc(status.metadata), millis));
+      const endsStream =
+        status.code === Code.DeadlineExceeded && until !== undefined && responses.text !== '';
+      resolve(
+        endsStream
+          ? responses.answer(200)
+          : troubleOf(status, speaksGrpc || isGrpc(status.metadata), millis),
+      );
     });
     stream.write(request);
     if (until === undefined) stream.end();
   });
 }
 
-function troubleOf({ code, details: detail }: CallStatus, speaksGrpc: boolean, millis: number): GatewayAnswer | undefined {
+function troubleOf(
+  { code, details: detail }: CallStatus,
+  speaksGrpc: boolean,
+  millis: number,
+): GatewayAnswer | undefined {
   if (detail.startsWith('etcdserver:')) return { type: 'trouble', kind: 'said', detail, code };
   if (code === Code.DeadlineExceeded) return timedOut(millis);
   // grpc-js has no separate code for its own size limit.
-  if (code === Code.ResourceExhausted && detail.startsWith('Received message larger')) return TOO_LARGE;
+  if (code === Code.ResourceExhausted && detail.startsWith('Received message larger'))
+    return TOO_LARGE;
   // This is how grpc-js reports HTTP 404 from a server that speaks HTTP/2 but not gRPC.
   if (code === Code.Unimplemented && !speaksGrpc) return undefined;
-  return { type: 'trouble', kind: speaksGrpc && !TRANSPORT_CODES.has(code) ? 'said' : 'failed', detail, code };
+  return {
+    type: 'trouble',
+    kind: speaksGrpc && !TRANSPORT_CODES.has(code) ? 'said' : 'failed',
+    detail,
+    code,
+  };
 }

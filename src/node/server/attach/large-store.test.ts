@@ -19,8 +19,10 @@ import type { AnswerTo, RangeQuery } from '#protocol/data/data.ts';
 import { newScan, readPage, scanBatch } from '#protocol/data/key-pages.ts';
 
 const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
-const numbered = (prefix: string, count: number): string[] => Array.from({ length: count }, (_, i) => prefix + String(i).padStart(5, '0'));
-const names = (keys: readonly { readonly key: Bytes }[]): string[] => keys.map(({ key }) => fromUtf8(key));
+const numbered = (prefix: string, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => prefix + String(i).padStart(5, '0'));
+const names = (keys: readonly { readonly key: Bytes }[]): string[] =>
+  keys.map(({ key }) => fromUtf8(key));
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
@@ -29,7 +31,9 @@ afterEach(async () => {
 
 async function memberOf(reader: RealClusterReader): Promise<string> {
   for (;;) {
-    const member = (await reader.look()).members.find(({ status }) => (status?.leader ?? '') !== '');
+    const member = (await reader.look()).members.find(
+      ({ status }) => (status?.leader ?? '') !== '',
+    );
     if (member !== undefined) return member.id;
   }
 }
@@ -67,12 +71,20 @@ for (const release of ETCD_RELEASES)
       const { reader, member, ask, range, takeBytes } = await attach(url);
       expect((await ask(range)).keys).toHaveLength(300);
       expect(takeBytes()).toBeLessThan(40_000);
-      expect(await copyKeys(reader, { type: 'copy', member, prefix: new Uint8Array(0) })).toMatchObject({ copied: 104, count: 300 });
+      expect(
+        await copyKeys(reader, { type: 'copy', member, prefix: new Uint8Array(0) }),
+      ).toMatchObject({ copied: 104, count: 300 });
       expect(takeBytes()).toBeLessThan(1_700_000);
     });
 
     it('reaches every key by paging or scanning, including binary ones', async () => {
-      const keys = [...numbered('k/', 5200).map(utf8), utf8('zebra'), Uint8Array.of(255), Uint8Array.of(255, 0), Uint8Array.of(255, 255)];
+      const keys = [
+        ...numbered('k/', 5200).map(utf8),
+        utf8('zebra'),
+        Uint8Array.of(255),
+        Uint8Array.of(255, 0),
+        Uint8Array.of(255, 255),
+      ];
       await putKeys(url, keys);
       const { ask, range } = await attach(url);
       const seen: string[] = [];
@@ -87,7 +99,12 @@ for (const release of ETCD_RELEASES)
       const paused = await scanBatch(ask, range, utf8('ebr'), newScan(ALL.key));
       expect(paused).toMatchObject({ scanned: 5000, remaining: 204, matches: [] });
       const done = await scanBatch(ask, range, utf8('ebr'), paused);
-      expect(done).toMatchObject({ scanned: 5204, remaining: 0, next: undefined, matches: [{ key: utf8('zebra') }] });
+      expect(done).toMatchObject({
+        scanned: 5204,
+        remaining: 0,
+        next: undefined,
+        matches: [{ key: utf8('zebra') }],
+      });
     });
 
     it('refreshes a page of a large range within its own bounds', async () => {
@@ -97,9 +114,16 @@ for (const release of ETCD_RELEASES)
       await putKeys(url, ['a']);
       sent.length = 0;
       const again = await readPage(ask, range, first);
-      expect(sent).toMatchObject([{ body: { range_end: btoa('k/00500'), keys_only: true, limit: '501' } }]);
+      expect(sent).toMatchObject([
+        { body: { range_end: btoa('k/00500'), keys_only: true, limit: '501' } },
+      ]);
       expect(names(again.keys)).toEqual(['a', ...numbered('k/', 499)]);
-      expect(again).toMatchObject({ next: utf8('k/00499'), count: 2100, countedAt: first.revision, readAt: first.revision + 1 });
+      expect(again).toMatchObject({
+        next: utf8('k/00499'),
+        count: 2100,
+        countedAt: first.revision,
+        readAt: first.revision + 1,
+      });
     });
 
     it('shows a restricted user the keys, changes and leases that they may read', async () => {
@@ -121,10 +145,20 @@ for (const release of ETCD_RELEASES)
       expect(page).toMatchObject({ count: 5, next: utf8('one') });
       expect(page.readable).toHaveLength(4);
       expect(sent.filter(({ path }) => path.includes('auth'))).toEqual([]);
-      expect((await ask({ ...range, key: utf8('s'), rangeEnd: utf8('t') })).error).toBe('etcdserver: permission denied');
+      expect((await ask({ ...range, key: utf8('s'), rangeEnd: utf8('t') })).error).toBe(
+        'etcdserver: permission denied',
+      );
 
-      expect(await copyKeys(reader, { type: 'copy', member, prefix: new Uint8Array(0) })).toMatchObject({ copied: 5, count: 5 });
-      const { changes, error } = await ask({ type: 'changes', member, ...ALL, before: 0, limit: 100 });
+      expect(
+        await copyKeys(reader, { type: 'copy', member, prefix: new Uint8Array(0) }),
+      ).toMatchObject({ copied: 5, count: 5 });
+      const { changes, error } = await ask({
+        type: 'changes',
+        member,
+        ...ALL,
+        before: 0,
+        limit: 100,
+      });
       expect(error).toBeUndefined();
       expect(names(changes).toSorted()).toEqual(readable);
       expect((await ask({ type: 'leases', member })).leases).toMatchObject([{ id: '1', ttl: 600 }]);
@@ -134,27 +168,56 @@ for (const release of ETCD_RELEASES)
       skipIfMissing(context, OPENSSL);
       const { folder, ca, cert, key } = makeCertificates('app');
       ends.push(() => rmSync(folder, { recursive: true }));
-      const flags = [`--cert-file=${cert}`, `--key-file=${key}`, '--client-cert-auth', `--trusted-ca-file=${ca}`, '--bcrypt-cost=4'];
+      const flags = [
+        `--cert-file=${cert}`,
+        `--key-file=${key}`,
+        '--client-cert-auth',
+        `--trusted-ca-file=${ca}`,
+        '--bcrypt-cost=4',
+      ];
       const etcd = await startEtcd(1, flags, release.program);
       ends.push(etcd.stop);
       const access = { ca: readFileSync(ca), cert: readFileSync(cert), key: readFileSync(key) };
       const reader = readerFrom(etcd.endpoints, access, undefined, true);
       const member = await memberOf(reader);
-      const users = ['root', 'app'].flatMap((name) => [`user add ${name}:p`, `role add ${name}`, `user grant-role ${name} ${name}`]);
-      for (const words of ['put a 1', 'put b 2', ...users, 'role grant-permission app read b', 'auth enable'])
+      const users = ['root', 'app'].flatMap((name) => [
+        `user add ${name}:p`,
+        `role add ${name}`,
+        `user grant-role ${name} ${name}`,
+      ]);
+      for (const words of [
+        'put a 1',
+        'put b 2',
+        ...users,
+        'role grant-permission app read b',
+        'auth enable',
+      ])
         await runLine(reader, {
           type: 'line',
           line: `etcdctl --endpoints=${new URL(etcd.endpoints[0] ?? '').host} ${words}`,
           agreed: true,
         });
-      const found = await readData(reader, { type: 'range', member, ...ALL, revision: 0, limit: 10 });
+      const found = await readData(reader, {
+        type: 'range',
+        member,
+        ...ALL,
+        revision: 0,
+        limit: 10,
+      });
       expect(found).toMatchObject({ error: undefined, keys: [{ key: utf8('b') }] });
     });
 
     it('reports no changes for a quiet range over the JSON gateway', async () => {
       await putKeys(url, ['a']);
       const reader = new RealClusterReader([url], (question) => askOverHttp(question, {}));
-      const query = { type: 'changes', member: await memberOf(reader), key: utf8('x'), rangeEnd: utf8('y'), before: 0, limit: 9 } as const;
+      const query = {
+        type: 'changes',
+        member: await memberOf(reader),
+        key: utf8('x'),
+        rangeEnd: utf8('y'),
+        before: 0,
+        limit: 9,
+      } as const;
       expect(await readData(reader, query)).toMatchObject({ error: undefined, changes: [] });
     });
 
@@ -166,7 +229,10 @@ for (const release of ETCD_RELEASES)
       ]);
       const { ask, range } = await attach(url, user);
       expect(names((await ask(range)).keys)).toEqual(['a', 'b']);
-      const { token } = await post(url, 'auth/authenticate', { name: 'root', password: user.password });
+      const { token } = await post(url, 'auth/authenticate', {
+        name: 'root',
+        password: user.password,
+      });
       await post(url, 'auth/role/revoke', { role: user.name, key: btoa('a') }, token);
       expect(names((await ask(range)).keys)).toEqual(['b']);
     });
@@ -176,18 +242,31 @@ for (const release of ETCD_RELEASES)
       const { member, ask } = await attach(url);
       const query = { type: 'changes', member, ...ALL, before: 0, from: 3 } as const;
       expect((await ask({ ...query, limit: 1000 })).changes).toHaveLength(128);
-      expect(await ask({ ...query, limit: 10 })).toMatchObject({ more: true, changes: { length: 10 } });
+      expect(await ask({ ...query, limit: 10 })).toMatchObject({
+        more: true,
+        changes: { length: 10 },
+      });
     });
 
     it('pages through roles', async () => {
       await Promise.all(numbered('r', 101).map((name) => post(url, 'auth/role/add', { name })));
       const { member, ask } = await attach(url);
-      expect(await ask({ type: 'auth', member })).toMatchObject({ next: 100, roles: { length: 100 } });
-      expect(await ask({ type: 'auth', member, offset: 100 })).toMatchObject({ next: undefined, roles: [{ name: 'r00100' }] });
+      expect(await ask({ type: 'auth', member })).toMatchObject({
+        next: 100,
+        roles: { length: 100 },
+      });
+      expect(await ask({ type: 'auth', member, offset: 100 })).toMatchObject({
+        next: undefined,
+        roles: [{ name: 'r00100' }],
+      });
     });
 
     it('pages through leases, and reads a long list of keys only on request', async () => {
-      await Promise.all(Array.from({ length: 60 }, (_, i) => post(url, 'lease/grant', { ID: String(i + 1), TTL: String(600 - i) })));
+      await Promise.all(
+        Array.from({ length: 60 }, (_, i) =>
+          post(url, 'lease/grant', { ID: String(i + 1), TTL: String(600 - i) }),
+        ),
+      );
       await putKeys(url, numbered('k', 2000), { lease: '1' });
       const { member, ask, takeBytes } = await attach(url);
       const query = { type: 'leases', member, asked: 1 } as const;

@@ -9,7 +9,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import * as v from 'valibot';
 
 import type { Bytes } from '#base/bytes.ts';
-import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type AttachQuery } from '#protocol/remote.ts';
+import {
+  ATTACH_PATH,
+  ATTACHED_PATH,
+  readWithBytes,
+  textWithBytes,
+  type AttachAnswer,
+  type AttachQuery,
+} from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { answerAbout, type Question } from '#runtime/remote/answer.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
@@ -21,13 +28,28 @@ const CLUSTERS_MAX = 16;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const bytes = v.custom<Bytes>((given) => given instanceof Uint8Array);
-const asked = { member: v.pipe(v.string(), v.maxLength(100)), key: bytes, rangeEnd: bytes, limit: count };
+const asked = {
+  member: v.pipe(v.string(), v.maxLength(100)),
+  key: bytes,
+  rangeEnd: bytes,
+  limit: count,
+};
 const question = v.variant('type', [
   v.object({ type: v.literal('look') }),
   v.object({ type: v.literal('copy'), member: asked.member, prefix: bytes }),
-  v.object({ type: v.literal('range'), ...asked, revision: count, keysOnly: v.optional(v.boolean()) }),
+  v.object({
+    type: v.literal('range'),
+    ...asked,
+    revision: count,
+    keysOnly: v.optional(v.boolean()),
+  }),
   v.object({ type: v.literal('changes'), ...asked, before: count, from: v.optional(count) }),
-  v.object({ type: v.literal('leases'), member: asked.member, offset: v.optional(count), asked: v.optional(count) }),
+  v.object({
+    type: v.literal('leases'),
+    member: asked.member,
+    offset: v.optional(count),
+    asked: v.optional(count),
+  }),
   v.object({ type: v.literal('auth'), member: asked.member, offset: v.optional(count) }),
   v.object({ type: v.literal('watchers') }),
   v.object({ type: v.literal('line'), line: v.string(), agreed: v.boolean() }),
@@ -93,27 +115,41 @@ export class AttachedAnswers {
   /** @returns whether the request was for this API */
   readonly answer = (request: IncomingMessage, response: ServerResponse): boolean => {
     const path = request.url?.split('?')[0];
-    if (request.method !== 'POST' || (path !== ATTACHED_PATH && (path !== ATTACH_PATH || this.#attaching === undefined))) return false;
+    if (
+      request.method !== 'POST' ||
+      (path !== ATTACHED_PATH && (path !== ATTACH_PATH || this.#attaching === undefined))
+    )
+      return false;
     this.#answer(request, response, path).catch(() => response.destroy()); // the page has gone
     return true;
   };
 
   async #answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
-    const secrets = path === ATTACH_PATH ? [this.#attaching?.secret ?? ''] : Array.from(this.#readers.keys());
+    const secrets =
+      path === ATTACH_PATH ? [this.#attaching?.secret ?? ''] : Array.from(this.#readers.keys());
     const refusals = secrets.map((secret) => refusalOf(request, secret, path));
     const at = refusals.indexOf(undefined);
     if (at === -1) {
       const { status, message } = refusals[0] ?? { status: '403', message: 'no cluster is shown' };
-      response.writeHead(Number.parseInt(status, 10), { 'content-type': 'text/plain', connection: 'close' }).end(`${message}\n`);
+      response
+        .writeHead(Number.parseInt(status, 10), {
+          'content-type': 'text/plain',
+          connection: 'close',
+        })
+        .end(`${message}\n`);
       return;
     }
     const text = (await bodyOf(request)) ?? '';
     const found = path === ATTACH_PATH ? this.#attach(text) : this.#ask(secrets[at] ?? '', text);
     if (found === undefined) {
-      response.writeHead(400, { 'content-type': 'text/plain', connection: 'close' }).end('not understood\n');
+      response
+        .writeHead(400, { 'content-type': 'text/plain', connection: 'close' })
+        .end('not understood\n');
       return;
     }
-    response.writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' }).end(textWithBytes(await found));
+    response
+      .writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
+      .end(textWithBytes(await found));
   }
 
   #ask(secret: string, text: string): Promise<unknown> | undefined {
@@ -125,7 +161,8 @@ export class AttachedAnswers {
   #attach(text: string): AttachAnswer | undefined {
     const query = read(attachQuestion, text);
     if (query === undefined || this.#attaching === undefined) return undefined;
-    const detailOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+    const detailOf = (error: unknown): string =>
+      error instanceof Error ? error.message : String(error);
     try {
       readEndpoints(query.endpoints, query);
     } catch (error) {

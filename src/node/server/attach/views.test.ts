@@ -27,9 +27,14 @@ for (const release of ETCD_RELEASES)
         fetch(`${url}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
       const reader = readerFrom([url]);
       let member = '';
-      while (member === '') member = (await reader.look()).members.find(({ status }) => (status?.leader ?? '') !== '')?.id ?? '';
-      const index = async (): Promise<number | undefined> => (await reader.look()).members[0]?.status?.index;
-      const read = <Type extends DataQuery['type']>(type: Type) => readData(reader, { type, member } as never);
+      while (member === '')
+        member =
+          (await reader.look()).members.find(({ status }) => (status?.leader ?? '') !== '')?.id ??
+          '';
+      const index = async (): Promise<number | undefined> =>
+        (await reader.look()).members[0]?.status?.index;
+      const read = <Type extends DataQuery['type']>(type: Type) =>
+        readData(reader, { type, member } as never);
 
       await post('lease/grant', { ID: '255', TTL: '60' });
       await post('kv/put', { key: base64('held'), value: '', lease: '255' });
@@ -41,19 +46,31 @@ for (const release of ETCD_RELEASES)
       expect(leases.leases[0]?.keys.map(fromUtf8)).toEqual(['held']);
 
       const watch = await post('watch', { create_request: { key: base64('held') } });
-      expect(await read('watchers')).toMatchObject({ counts: [{ member, watchers: 1, streams: 1, slow: 0, pending: 0 }] });
+      expect(await read('watchers')).toMatchObject({
+        counts: [{ member, watchers: 1, streams: 1, slow: 0, pending: 0 }],
+      });
       await watch.body?.cancel();
       expect(await index()).toBe(before);
 
       await post('auth/user/add', { name: 'ann', password: 'p' });
       await post('auth/role/add', { name: 'reader' });
-      await post('auth/role/grant', { name: 'reader', perm: { permType: 'WRITE', key: base64('a'), range_end: base64('b') } });
+      await post('auth/role/grant', {
+        name: 'reader',
+        perm: { permType: 'WRITE', key: base64('a'), range_end: base64('b') },
+      });
       await post('auth/user/grant', { user: 'ann', role: 'reader' });
       expect(await read('auth')).toMatchObject({
         error: undefined,
         enabled: false,
         users: [{ name: 'ann', roles: ['reader'] }],
-        roles: [{ name: 'reader', permissions: [{ kind: 'write', key: new Uint8Array([97]), rangeEnd: new Uint8Array([98]) }] }],
+        roles: [
+          {
+            name: 'reader',
+            permissions: [
+              { kind: 'write', key: new Uint8Array([97]), rangeEnd: new Uint8Array([98]) },
+            ],
+          },
+        ],
       });
     });
 
@@ -65,10 +82,20 @@ for (const release of ETCD_RELEASES)
         fetch(`${url}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) });
       const reader = readerFrom([url]);
       let member = '';
-      while (member === '') member = (await reader.look()).members.find(({ status }) => (status?.leader ?? '') !== '')?.id ?? '';
+      while (member === '')
+        member =
+          (await reader.look()).members.find(({ status }) => (status?.leader ?? '') !== '')?.id ??
+          '';
       const ALL = Uint8Array.of(0);
       const changes = async (before = 0, limit = 1000): Promise<unknown> => {
-        const found = await readData(reader, { type: 'changes', member, key: ALL, rangeEnd: ALL, before, limit });
+        const found = await readData(reader, {
+          type: 'changes',
+          member,
+          key: ALL,
+          rangeEnd: ALL,
+          before,
+          limit,
+        });
         if (found.type !== 'changes' || found.error !== undefined) throw new Error(found.error);
         const told = found.changes.map((change) => [
           change.modRevision,

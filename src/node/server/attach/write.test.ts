@@ -17,9 +17,15 @@ afterEach(async () => {
 
 describe('--write', () => {
   it('is off unless it is said', () => {
-    expect(readArguments(['--attach', 'a:1', '--write'])).toMatchObject({ type: 'site', write: true });
+    expect(readArguments(['--attach', 'a:1', '--write'])).toMatchObject({
+      type: 'site',
+      write: true,
+    });
     expect(readArguments(['--attach', 'a:1'])).toMatchObject({ type: 'site', write: false });
-    expect(readArguments(['--write', '--headless'])).toMatchObject({ type: 'error', message: '--write is nothing for --headless' });
+    expect(readArguments(['--write', '--headless'])).toMatchObject({
+      type: 'error',
+      message: '--write is nothing for --headless',
+    });
   });
 
   it('is what lets anything but reading through, whatever the page asks', async () => {
@@ -33,7 +39,8 @@ describe('--write', () => {
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`; // it listens at a port
     const askAll = async (mayWrite: boolean): Promise<readonly string[]> => {
       const reader = readerFrom([url], {}, undefined, mayWrite);
-      for (const path of [...GATEWAY_ROUTES.keys(), '/kv/unknown']) await reader.askAt(url, `/v3${path}`, {});
+      for (const path of [...GATEWAY_ROUTES.keys(), '/kv/unknown'])
+        await reader.askAt(url, `/v3${path}`, {});
       return heard.splice(0).map((path) => path.replace('/v3', ''));
     };
     const reading = await askAll(false);
@@ -59,7 +66,10 @@ describe('--write', () => {
     const reader = readerFrom([url]);
     const put = `etcdctl --endpoints=${url.slice(7)} put a b`;
     const answer = await runLine(reader, { type: 'line', line: put, agreed: true });
-    expect(answer).toMatchObject({ code: 1, printed: [{ stderr: true, text: expect.stringContaining('start it with --write') }] });
+    expect(answer).toMatchObject({
+      code: 1,
+      printed: [{ stderr: true, text: expect.stringContaining('start it with --write') }],
+    });
     expect(heard).toEqual([]);
   });
 
@@ -70,10 +80,20 @@ describe('--write', () => {
     ["etcdctl del $'a\\x00b'", 'an argument cannot contain a NUL byte'],
     ['etcdctl txn <<EOF\n\ndel $key\n\n\nEOF', 'single commands of etcdctl'],
     ['etcdctl snapshot save /tmp/x', 'use etcdctl in a terminal'],
-    ['etcdctl --endpoints=127.0.0.1:36999 get a', '127.0.0.1:36999 is none of the addresses that were given'],
+    [
+      'etcdctl --endpoints=127.0.0.1:36999 get a',
+      '127.0.0.1:36999 is none of the addresses that were given',
+    ],
   ])('takes no more than commands for the cluster that was given: %s', async (line, message) => {
-    const answer = await runLine(readerFrom(['http://127.0.0.1:1'], {}, undefined, true), { type: 'line', line, agreed: true });
-    expect([answer.code, answer.printed.map(({ text }) => text).join('')]).toEqual([expect.any(Number), expect.stringContaining(message)]);
+    const answer = await runLine(readerFrom(['http://127.0.0.1:1'], {}, undefined, true), {
+      type: 'line',
+      line,
+      agreed: true,
+    });
+    expect([answer.code, answer.printed.map(({ text }) => text).join('')]).toEqual([
+      expect.any(Number),
+      expect.stringContaining(message),
+    ]);
     expect(answer.code).not.toBe(0);
   });
 });
@@ -103,8 +123,12 @@ for (const release of ETCD_RELEASES)
       expect(await run('del a')).toBe('1\n0');
 
       const lease = /lease (\w+) granted/.exec(await run('lease grant 60'))?.[1] ?? '';
-      expect(await run(`lease keep-alive --once ${lease}`)).toBe(`lease ${lease} keepalived with TTL(60)\n0`);
-      expect(await run(`lease timetolive ${lease}`, false)).toMatch(/granted with TTL\(60s\), remaining\((?:59|60)s\)/);
+      expect(await run(`lease keep-alive --once ${lease}`)).toBe(
+        `lease ${lease} keepalived with TTL(60)\n0`,
+      );
+      expect(await run(`lease timetolive ${lease}`, false)).toMatch(
+        /granted with TTL\(60s\), remaining\((?:59|60)s\)/,
+      );
       expect(await run(`lease revoke ${lease}`, false)).toBe('changes');
       expect(await run(`lease revoke ${lease}`)).toBe(`lease ${lease} revoked\n0`);
       expect(await run(`lease revoke ${lease}`)).toContain('requested lease not found');
@@ -114,10 +138,17 @@ for (const release of ETCD_RELEASES)
       const added = await run('member add more --peer-urls=http://127.0.0.1:1 --learner');
       expect(added).toMatch(/Member +\w+ added to cluster/);
       const id = /Member +(\w+) added/.exec(added)?.[1] ?? '';
-      expect(await run(`member promote ${id}`)).toContain('can only promote a learner member which is in sync with leader');
+      expect(await run(`member promote ${id}`)).toContain(
+        'can only promote a learner member which is in sync with leader',
+      );
       expect(await run(`member remove ${id}`)).toMatch(/Member +\w+ removed from cluster/);
-      const next = (await reader.look()).members.find(({ endpoints }) => endpoints[0] !== leader)?.id ?? '';
-      expect(await run(`move-leader ${next}`)).toMatch(/^Leadership transferred from \w+ to \w+\n0$/);
-      expect((await reader.look()).members.find(({ id: each, status }) => status?.leader === each)?.id).toBe(next);
+      const next =
+        (await reader.look()).members.find(({ endpoints }) => endpoints[0] !== leader)?.id ?? '';
+      expect(await run(`move-leader ${next}`)).toMatch(
+        /^Leadership transferred from \w+ to \w+\n0$/,
+      );
+      expect(
+        (await reader.look()).members.find(({ id: each, status }) => status?.leader === each)?.id,
+      ).toBe(next);
     });
   });

@@ -20,7 +20,11 @@ const SHORT = Buffer.from([1, 0x78]);
 /**
  * A number with so many bits in its first byte (RFC 7541, 5.1), and where it ends; undefined where the bytes end first.
  */
-function readNumber(block: Buffer, at: number, bits: number): { readonly value: number; readonly end: number } | undefined {
+function readNumber(
+  block: Buffer,
+  at: number,
+  bits: number,
+): { readonly value: number; readonly end: number } | undefined {
   const mask = (1 << bits) - 1;
   let value = (block[at] ?? 0) & mask;
   let end = at + 1;
@@ -37,7 +41,9 @@ function readNumber(block: Buffer, at: number, bits: number): { readonly value: 
 /** Where a text ends; undefined where the bytes end first. */
 function endOfText(block: Buffer, at: number): number | undefined {
   const length = readNumber(block, at, 7);
-  return length === undefined || length.end + length.value > block.length ? undefined : length.end + length.value;
+  return length === undefined || length.end + length.value > block.length
+    ? undefined
+    : length.end + length.value;
 }
 
 /** A block of headers with another authority; itself if it names none, or is not understood. */
@@ -53,7 +59,8 @@ export function withShortAuthority(block: Buffer): Buffer {
     const value = name.value === 0 ? endOfText(block, at) : at;
     const end = value === undefined ? undefined : endOfText(block, value);
     if (value === undefined || end === undefined) return block;
-    if (name.value === AUTHORITY) return Buffer.concat([block.subarray(0, value), SHORT, block.subarray(end)]);
+    if (name.value === AUTHORITY)
+      return Buffer.concat([block.subarray(0, value), SHORT, block.subarray(end)]);
     at = end;
   }
   return block;
@@ -63,7 +70,8 @@ export function withShortAuthority(block: Buffer): Buffer {
 export function rewriteAuthority(frame: Buffer): Buffer {
   const flags = frame[4] ?? 0;
   const isPadded = (flags & PADDED) !== 0;
-  const begin = FRAME_HEAD_BYTES + (isPadded ? 1 : 0) + ((flags & PRIORITY) === 0 ? 0 : PRIORITY_BYTES);
+  const begin =
+    FRAME_HEAD_BYTES + (isPadded ? 1 : 0) + ((flags & PRIORITY) === 0 ? 0 : PRIORITY_BYTES);
   const end = frame.length - (isPadded ? (frame[FRAME_HEAD_BYTES] ?? 0) : 0);
   if (begin > end) return frame; // the server says what is wrong with it
   const block = withShortAuthority(frame.subarray(begin, end));

@@ -10,7 +10,12 @@ import type { CallEvent } from '#terminal/program.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { Call, Connection } from '#node/server/connection.ts';
 import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
-import { contentTypeOf, headerText, refuseHeaders, timeoutMillis } from '#node/server/grpc/headers.ts';
+import {
+  contentTypeOf,
+  headerText,
+  refuseHeaders,
+  timeoutMillis,
+} from '#node/server/grpc/headers.ts';
 
 /** By how much etcd lets a gRPC message exceed `--max-request-bytes`. */
 const OVERHEAD_BYTES = 512 * 1024;
@@ -21,7 +26,9 @@ const GZIP = 'gzip';
 /** Percent-encodes a status message for `grpc-message`. */
 export const statusText = (message: string): string =>
   Array.from(Buffer.from(message), (byte) =>
-    byte >= 0x20 && byte < 0x7f && byte !== 0x25 ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`,
+    byte >= 0x20 && byte < 0x7f && byte !== 0x25
+      ? String.fromCharCode(byte)
+      : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`,
   ).join('');
 
 /** Mutable; lives as long as its stream. */
@@ -55,12 +62,19 @@ export class GrpcCall {
     const timeout = headerText(this.#headers, 'grpc-timeout');
     const millis = timeout === '' ? undefined : timeoutMillis(timeout);
     // A deadline below a millisecond has already passed.
-    if (millis !== undefined && millis < 1) return this.#end(Code.DeadlineExceeded, 'context deadline exceeded');
+    if (millis !== undefined && millis < 1)
+      return this.#end(Code.DeadlineExceeded, 'context deadline exceeded');
     if (millis !== undefined)
-      this.#timer = setTimeout(() => this.#end(Code.DeadlineExceeded, 'context deadline exceeded'), Math.min(millis, TIMER_MILLIS_MAX));
+      this.#timer = setTimeout(
+        () => this.#end(Code.DeadlineExceeded, 'context deadline exceeded'),
+        Math.min(millis, TIMER_MILLIS_MAX),
+      );
     const encoding = headerText(this.#headers, 'grpc-encoding');
     if (encoding !== '' && encoding !== 'identity' && encoding !== GZIP)
-      return this.#end(Code.Unimplemented, `grpc: Decompressor is not installed for grpc-encoding ${goQuote(encoding)}`);
+      return this.#end(
+        Code.Unimplemented,
+        `grpc: Decompressor is not installed for grpc-encoding ${goQuote(encoding)}`,
+      );
     this.#isGzip = encoding === GZIP;
     this.#read();
     // A stream is opened even without a message, since it may be refused for lack of a leader. Usually the first
@@ -78,8 +92,12 @@ export class GrpcCall {
       if (this.#isOver || this.#isRequestComplete) return;
       for (const frame of frames.add(data)) {
         if (frame.type === 'too-long')
-          this.#end(Code.ResourceExhausted, `grpc: received message larger than max (${frame.bytes} vs. ${max})`);
-        else if (frame.flag > 1) this.#end(Code.Internal, `grpc: received unexpected payload format ${frame.flag}`);
+          this.#end(
+            Code.ResourceExhausted,
+            `grpc: received message larger than max (${frame.bytes} vs. ${max})`,
+          );
+        else if (frame.flag > 1)
+          this.#end(Code.Internal, `grpc: received unexpected payload format ${frame.flag}`);
         else if (frame.flag === 0) this.#message(frame.body);
         else this.#compressed(frame.body, max);
         if (this.#isOver || this.#isRequestComplete) return;
@@ -94,14 +112,22 @@ export class GrpcCall {
   }
 
   #compressed(body: Buffer, max: number): void {
-    if (!this.#isGzip) return this.#end(Code.Internal, 'grpc: compressed flag set with identity or empty encoding');
+    if (!this.#isGzip)
+      return this.#end(Code.Internal, 'grpc: compressed flag set with identity or empty encoding');
     try {
       this.#message(gunzipSync(body, { maxOutputLength: max }));
     } catch (error) {
       if (!(error instanceof Error && 'code' in error)) throw error; // not zlib's
       if (error.code === 'ERR_BUFFER_TOO_LARGE')
-        this.#end(Code.ResourceExhausted, `grpc: received message after decompression larger than max ${max}`);
-      else this.#end(Code.Internal, `grpc: failed to decompress the received message: ${error.message}`);
+        this.#end(
+          Code.ResourceExhausted,
+          `grpc: received message after decompression larger than max ${max}`,
+        );
+      else
+        this.#end(
+          Code.Internal,
+          `grpc: failed to decompress the received message: ${error.message}`,
+        );
     }
   }
 
@@ -142,7 +168,9 @@ export class GrpcCall {
       this.#stream.respond({ ...this.#head(200), ...encoding }, { waitForTrailers: true });
     }
     const { length } = event.body;
-    const frame = this.#isGzip ? frameMessage(gzipSync(event.body), true) : frameMessage(event.body);
+    const frame = this.#isGzip
+      ? frameMessage(gzipSync(event.body), true)
+      : frameMessage(event.body);
     this.#stream.write(frame, () => this.#call?.take(length));
   }
 

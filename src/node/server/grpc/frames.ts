@@ -44,7 +44,11 @@ export class FrameReader {
       if (length > this.#max) return [...read, { type: 'too-long', bytes: length }];
       if (this.#bytes < HEAD_BYTES + length) break;
       const all = this.#joined(HEAD_BYTES + length);
-      read.push({ type: 'message', body: all.subarray(HEAD_BYTES, HEAD_BYTES + length), flag: all[0] ?? 0 });
+      read.push({
+        type: 'message',
+        body: all.subarray(HEAD_BYTES, HEAD_BYTES + length),
+        flag: all[0] ?? 0,
+      });
       this.#parts = [all.subarray(HEAD_BYTES + length)];
       this.#bytes -= HEAD_BYTES + length;
     }

@@ -7,7 +7,8 @@ import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
 import { timeoutMillis } from '#node/server/grpc/headers.ts';
 
 describe('the authority of a request', () => {
-  const literal = (text: string): Buffer => Buffer.concat([Buffer.from([0x41, text.length]), Buffer.from(text)]);
+  const literal = (text: string): Buffer =>
+    Buffer.concat([Buffer.from([0x41, text.length]), Buffer.from(text)]);
   const frame = (type: number, flags: number, payload: Buffer): Buffer => {
     const head = Buffer.from([0, 0, payload.length, type, flags, 0, 0, 0, 1]);
     return Buffer.concat([head, payload]);
@@ -28,7 +29,11 @@ describe('the authority of a request', () => {
     const headers = (authority: string): Buffer =>
       Buffer.concat([
         frame(1, 4, literal(authority)),
-        frame(1, 0x2c, Buffer.concat([Buffer.from([2, 0, 0, 0, 0, 9]), literal(authority), Buffer.alloc(2)])),
+        frame(
+          1,
+          0x2c,
+          Buffer.concat([Buffer.from([2, 0, 0, 0, 0, 9]), literal(authority), Buffer.alloc(2)]),
+        ),
       ]);
     const given = Buffer.concat([
       preface,
@@ -38,11 +43,21 @@ describe('the authority of a request', () => {
       frame(3, 0, Buffer.alloc(4)),
       headers('b:1'),
     ]);
-    const wanted = Buffer.concat([preface, frame(4, 0, Buffer.alloc(0)), headers('x'), data, headers('x')]);
+    const wanted = Buffer.concat([
+      preface,
+      frame(4, 0, Buffer.alloc(0)),
+      headers('x'),
+      data,
+      headers('x'),
+    ]);
     for (let size = 1; size <= given.length; size++) {
-      const filter = new FrameFilter({ [FrameType.Headers]: rewriteAuthority, [FrameType.Reset]: () => undefined }, preface.length);
+      const filter = new FrameFilter(
+        { [FrameType.Headers]: rewriteAuthority, [FrameType.Reset]: () => undefined },
+        preface.length,
+      );
       const passed: Buffer[] = [];
-      for (let at = 0; at < given.length; at += size) passed.push(filter.pass(given.subarray(at, at + size)));
+      for (let at = 0; at < given.length; at += size)
+        passed.push(filter.pass(given.subarray(at, at + size)));
       expect(Buffer.concat(passed), `pieces of ${size}`).toEqual(wanted);
     }
   });
@@ -50,7 +65,11 @@ describe('the authority of a request', () => {
 
 describe('gRPC', () => {
   it('cuts messages out of whatever pieces come', () => {
-    const bytes = Buffer.concat([frameMessage(Buffer.from('one')), frameMessage(Buffer.alloc(0)), frameMessage(Buffer.from('three'))]);
+    const bytes = Buffer.concat([
+      frameMessage(Buffer.from('one')),
+      frameMessage(Buffer.alloc(0)),
+      frameMessage(Buffer.from('three')),
+    ]);
     for (let size = 1; size <= bytes.length; size++) {
       const frames = new FrameReader(5);
       const read: string[] = [];
@@ -63,8 +82,12 @@ describe('gRPC', () => {
   });
 
   it('tells what is compressed or too long', () => {
-    expect(new FrameReader(9).add(Buffer.from([1, 0, 0, 0, 1, 0]))).toEqual([{ type: 'message', body: Buffer.from([0]), flag: 1 }]);
-    expect(new FrameReader(9).add(Buffer.from([0, 0, 0, 0, 10]))).toEqual([{ type: 'too-long', bytes: 10 }]);
+    expect(new FrameReader(9).add(Buffer.from([1, 0, 0, 0, 1, 0]))).toEqual([
+      { type: 'message', body: Buffer.from([0]), flag: 1 },
+    ]);
+    expect(new FrameReader(9).add(Buffer.from([0, 0, 0, 0, 10]))).toEqual([
+      { type: 'too-long', bytes: 10 },
+    ]);
   });
 
   it.each([

@@ -6,7 +6,14 @@ import type { IncomingHttpHeaders } from 'node:http2';
 import { Code } from '#etcd/api/errors.ts';
 
 const HOUR = 3_600_000;
-const UNIT_MILLIS: Readonly<Record<string, number>> = { H: HOUR, M: 60_000, S: 1000, m: 1, u: 1e-3, n: 1e-6 };
+const UNIT_MILLIS: Readonly<Record<string, number>> = {
+  H: HOUR,
+  M: 60_000,
+  S: 1000,
+  m: 1,
+  u: 1e-3,
+  n: 1e-6,
+};
 
 /** The header `grpc-timeout` in milliseconds; undefined if it is none. */
 export function timeoutMillis(text: string): number | undefined {
@@ -17,7 +24,11 @@ export function timeoutMillis(text: string): number | undefined {
 /** What is wrong with a text that {@link timeoutMillis} does not read. */
 function timeoutProblem(text: string): string {
   const found =
-    text.length < 2 ? 'timeout string is too short' : text.length > 9 ? 'timeout string is too long' : 'timeout unit is not recognized';
+    text.length < 2
+      ? 'timeout string is too short'
+      : text.length > 9
+        ? 'timeout string is too long'
+        : 'timeout unit is not recognized';
   return `malformed grpc-timeout: transport: ${found}: ${goQuote(text)}`;
 }
 
@@ -45,7 +56,11 @@ export const contentTypeOf = (headers: IncomingHttpHeaders): string => {
 export function refuseHeaders(headers: IncomingHttpHeaders): HeaderRefusal | undefined {
   const type = headerText(headers, 'content-type');
   if (!CONTENT_TYPE.test(type))
-    return { status: 415, code: Code.InvalidArgument, message: `invalid gRPC request content-type ${goQuote(type)}` };
+    return {
+      status: 415,
+      code: Code.InvalidArgument,
+      message: `invalid gRPC request content-type ${goQuote(type)}`,
+    };
   const method = headerText(headers, ':method');
   if (method !== 'POST') {
     const message = `Received a HEADERS frame with :method ${goQuote(method)} which should be POST`;

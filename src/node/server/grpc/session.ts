@@ -1,6 +1,11 @@
 /** The HTTP/2 session of one gRPC connection, with the limits of etcd's server in place of Node's defaults. */
 
-import { constants, performServerHandshake, type ServerHttp2Stream, type ServerOptions } from 'node:http2';
+import {
+  constants,
+  performServerHandshake,
+  type ServerHttp2Stream,
+  type ServerOptions,
+} from 'node:http2';
 import type { Duplex } from 'node:stream';
 
 import { CALLS_MAX, type Connection } from '#node/server/connection.ts';
@@ -49,14 +54,18 @@ export class GrpcSession {
   #lastStreamId = 0;
 
   readonly incoming = new FrameFilter(
-    { [FrameType.Headers]: rewriteAuthority, [FrameType.Reset]: (frame) => this.#receiveReset(frame) },
+    {
+      [FrameType.Headers]: rewriteAuthority,
+      [FrameType.Reset]: (frame) => this.#receiveReset(frame),
+    },
     PREFACE_BYTES,
   );
 
   readonly outgoing = new FrameFilter({
     [FrameType.Data]: (frame) => this.#sendResponse(frame),
     [FrameType.Headers]: (frame) => this.#sendResponse(frame),
-    [FrameType.Reset]: (frame) => (frame.readUInt32BE(FRAME_HEAD_BYTES) === constants.NGHTTP2_CANCEL ? undefined : frame),
+    [FrameType.Reset]: (frame) =>
+      frame.readUInt32BE(FRAME_HEAD_BYTES) === constants.NGHTTP2_CANCEL ? undefined : frame,
   });
 
   serve(transport: Duplex, connection: Connection): void {

@@ -20,9 +20,16 @@ export function refusalOf(
   const host = headers.host ?? '';
   // Against DNS rebinding: only loopback names are accepted.
   if (!LOCAL_HOSTS.includes(host.replace(/:\d+$/, '')))
-    return { status: '403 Forbidden', message: `the host ${JSON.stringify(host)} is not this machine` };
-  if (headers.origin !== `http://${host}`) return { status: '403 Forbidden', message: 'only the page of this server may ask for this' };
-  const [given, known] = [Buffer.from(new URLSearchParams(query).get('secret') ?? ''), Buffer.from(secret)];
+    return {
+      status: '403 Forbidden',
+      message: `the host ${JSON.stringify(host)} is not this machine`,
+    };
+  if (headers.origin !== `http://${host}`)
+    return { status: '403 Forbidden', message: 'only the page of this server may ask for this' };
+  const [given, known] = [
+    Buffer.from(new URLSearchParams(query).get('secret') ?? ''),
+    Buffer.from(secret),
+  ];
   if (given.length !== known.length || !timingSafeEqual(given, known))
     return { status: '403 Forbidden', message: 'the secret is not that of the printed address' };
   return undefined;

@@ -67,7 +67,10 @@ async function tab(port: number, secret: string, clientPort: number) {
     return passing;
   });
   const socket = dial(port, secret);
-  socket.on('open', () => void page.controller.serveExternal((text) => socket.send(text), clientPort));
+  socket.on(
+    'open',
+    () => void page.controller.serveExternal((text) => socket.send(text), clientPort),
+  );
   socket.on('message', (data: Buffer) => void page.controller.receiveExternal(data.toString()));
   return { page, socket };
 }
@@ -89,7 +92,9 @@ describe('a cluster in a tab', () => {
     expect(told).toEqual([[port, port + 100, port + 200]]);
     expect((await client(port).ask(KVService.Put, put, { 'user-agent': 'tool/1' })).status).toBe(0);
     const read = await client(port + 100).ask(KVService.Range, get);
-    expect(read.messages.map(({ kvs }) => kvs.map(({ value }) => fromUtf8(value)))).toEqual([['b']]);
+    expect(read.messages.map(({ kvs }) => kvs.map(({ value }) => fromUtf8(value)))).toEqual([
+      ['b'],
+    ]);
     await until(() => page.frame.clients.some(({ name }) => name === 'tool-1'));
     expect(page.frame.pace).toEqual({ type: 'fixed', rate: 1 });
     expect(await page.isReproducible()).toBe(true);
@@ -122,11 +127,18 @@ describe('a cluster in a tab', () => {
     const { site, told, failed, secret } = await serve(free);
     const socket = dial(site.port, secret);
     const places = [free + 100, free].map((port) => ({ port, isFrozen: false }));
-    socket.on('open', () => socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])));
+    socket.on('open', () =>
+      socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])),
+    );
     await until(() => told.length === 1);
     expect([told, failed]).toEqual([[[free]], [free + 100]]);
-    socket.once('message', () => socket.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'the run is full' }])));
-    expect(await client(free).ask(KVService.Range, get)).toMatchObject({ status: 8, text: 'etcd-playground: the run is full' });
+    socket.once('message', () =>
+      socket.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'the run is full' }])),
+    );
+    expect(await client(free).ask(KVService.Range, get)).toMatchObject({
+      status: 8,
+      text: 'etcd-playground: the run is full',
+    });
   });
 
   it('opens no port outside of --client-port, whatever the tab asks for', async () => {
@@ -134,7 +146,9 @@ describe('a cluster in a tab', () => {
     const { site, told, refused, secret } = await serve(port);
     const socket = dial(site.port, secret);
     const places = [port, other].map((each) => ({ port: each, isFrozen: false }));
-    socket.on('open', () => socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])));
+    socket.on('open', () =>
+      socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])),
+    );
     await until(() => told.length === 1);
     expect([told, refused]).toEqual([[[port]], [other]]);
   });
@@ -160,15 +174,39 @@ describe('a cluster in a tab', () => {
   });
 
   it.each([
-    [{ host: '127.0.0.1:80', origin: 'http://127.0.0.1:80' }, `/clients?secret=${SECRET}`, undefined],
-    [{ host: 'localhost:80', origin: 'http://localhost:80' }, `/clients?secret=${SECRET}`, undefined],
-    [{ host: 'elsewhere.example:80', origin: 'http://elsewhere.example:80' }, `/clients?secret=${SECRET}`, 'is not this machine'],
-    [{ host: 'localhost:80', origin: 'http://localhost:81' }, `/clients?secret=${SECRET}`, 'only the page of this server'],
+    [
+      { host: '127.0.0.1:80', origin: 'http://127.0.0.1:80' },
+      `/clients?secret=${SECRET}`,
+      undefined,
+    ],
+    [
+      { host: 'localhost:80', origin: 'http://localhost:80' },
+      `/clients?secret=${SECRET}`,
+      undefined,
+    ],
+    [
+      { host: 'elsewhere.example:80', origin: 'http://elsewhere.example:80' },
+      `/clients?secret=${SECRET}`,
+      'is not this machine',
+    ],
+    [
+      { host: 'localhost:80', origin: 'http://localhost:81' },
+      `/clients?secret=${SECRET}`,
+      'only the page of this server',
+    ],
     [{ host: 'localhost:80' }, `/clients?secret=${SECRET}`, 'only the page of this server'],
-    [{ host: 'localhost:80', origin: 'http://localhost:80' }, `/clients?secret=${SECRET.slice(1)}`, 'the secret is not'],
+    [
+      { host: 'localhost:80', origin: 'http://localhost:80' },
+      `/clients?secret=${SECRET.slice(1)}`,
+      'the secret is not',
+    ],
     [{ host: 'localhost:80', origin: 'http://localhost:80' }, '//', 'there is nothing here'],
     [{ host: 'localhost:80', origin: 'http://localhost:80' }, '/clients', 'the secret is not'],
-    [{ host: 'localhost:80', origin: 'http://localhost:80' }, `/other?secret=${SECRET}`, 'there is nothing here'],
+    [
+      { host: 'localhost:80', origin: 'http://localhost:80' },
+      `/other?secret=${SECRET}`,
+      'there is nothing here',
+    ],
   ])('says why a page is refused: %j %s', (headers, url, message) => {
     const refusal = refusalOf({ headers, url }, SECRET);
     if (message === undefined) expect(refusal).toBeUndefined();

@@ -83,7 +83,8 @@ export class PageConnection {
     tab.on('message', (data, isBinary) => {
       if (this.#tab !== tab) return;
       // ws gives one Buffer unless it is told otherwise.
-      const messages = isBinary || !Buffer.isBuffer(data) ? undefined : readFromTab(data.toString());
+      const messages =
+        isBinary || !Buffer.isBuffer(data) ? undefined : readFromTab(data.toString());
       if (messages === undefined) tab.close(MALFORMED, 'not understood');
       else for (const message of messages) this.#receive(message);
     });

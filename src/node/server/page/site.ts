@@ -1,7 +1,13 @@
 /** The HTTP server of the page. */
 
 import { existsSync } from 'node:fs';
-import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 
@@ -24,7 +30,8 @@ export type OpenPageFiles = (server: Server) => PageFiles | Promise<PageFiles>;
 
 /** @throws Error if the folder holds no built page */
 export function builtFiles(folder: string): PageFiles {
-  if (!existsSync(join(folder, 'index.html'))) throw new Error('the page has not been built; build it with: npm run build');
+  if (!existsSync(join(folder, 'index.html')))
+    throw new Error('the page has not been built; build it with: npm run build');
   const files = sirv(folder, { etag: true });
   return {
     serve: (request, response) =>
@@ -74,7 +81,10 @@ export async function serveSite(
       await listen(server, tried, host);
       break;
     } catch (error) {
-      const isTaken = error instanceof Error && 'code' in error && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
+      const isTaken =
+        error instanceof Error &&
+        'code' in error &&
+        (error.code === 'EADDRINUSE' || error.code === 'EACCES');
       if (isTaken && tried < PORT_MAX && tried < port + TRIES) continue;
       await files.close?.();
       throw error;

@@ -21,7 +21,8 @@ const listen = (port: number): Promise<Server | undefined> =>
     server.listen(port, HOST, () => resolve(server));
   });
 
-const close = (server: Server): Promise<void> => new Promise((resolve) => server.close(() => resolve()));
+const close = (server: Server): Promise<void> =>
+  new Promise((resolve) => server.close(() => resolve()));
 
 /** A port that is free together with those of the other members, each 100 above the one before. */
 export async function freeClientPort(members: number, { lowest, count } = USUAL): Promise<number> {

@@ -23,11 +23,19 @@ until etcdctl --endpoints=127.0.0.1:7001 put a b && etcdctl member list | grep '
 let first = 0;
 let cluster: HeadlessCluster;
 let ended: Promise<unknown>;
-const hostUrls = (): readonly string[] => [`http://127.0.0.1:${first + 100}`, `http://localhost:${first}`];
+const hostUrls = (): readonly string[] => [
+  `http://127.0.0.1:${first + 100}`,
+  `http://localhost:${first}`,
+];
 
 beforeAll(async () => {
   first = await freeClientPort(3);
-  cluster = new HeadlessCluster({ text: SCENARIO, cluster: {}, hostPort: first, print: () => undefined });
+  cluster = new HeadlessCluster({
+    text: SCENARIO,
+    cluster: {},
+    hostPort: first,
+    print: () => undefined,
+  });
   await new Promise<void>((resolve, reject) => {
     ended = cluster.play(resolve).then(({ failure }) => reject(new Error(failure?.message)));
   });
@@ -40,19 +48,33 @@ afterAll(async () => {
 });
 
 const request = async (port: number, path: string, body?: string): Promise<string> =>
-  (await fetch(`http://127.0.0.1:${port}${path}`, body === undefined ? {} : { method: 'POST', body })).text();
+  (
+    await fetch(
+      `http://127.0.0.1:${port}${path}`,
+      body === undefined ? {} : { method: 'POST', body },
+    )
+  ).text();
 const urlsIn = (json: string): readonly string[] =>
-  (JSON.parse(json) as { members: { clientURLs: string[] }[] }).members.flatMap(({ clientURLs }) => clientURLs).toSorted();
+  (JSON.parse(json) as { members: { clientURLs: string[] }[] }).members
+    .flatMap(({ clientURLs }) => clientURLs)
+    .toSorted();
 
 it('opens one port for each member, whatever ports the run uses', () => {
-  expect(cluster.endpoints).toEqual([first, first + 100, first + 200].map((port) => `http://127.0.0.1:${port}`));
+  expect(cluster.endpoints).toEqual(
+    [first, first + 100, first + 200].map((port) => `http://127.0.0.1:${port}`),
+  );
 });
 
 it('lists host URLs over gRPC', async () => {
   const client = new GrpcClient(`http://127.0.0.1:${first}`);
-  const { messages } = await client.ask(ClusterService.MemberList, ClusterService.MemberList.request.create());
+  const { messages } = await client.ask(
+    ClusterService.MemberList,
+    ClusterService.MemberList.request.create(),
+  );
   client.close();
-  expect(messages[0]?.members.flatMap(({ clientURLs }) => clientURLs).toSorted()).toEqual(hostUrls());
+  expect(messages[0]?.members.flatMap(({ clientURLs }) => clientURLs).toSorted()).toEqual(
+    hostUrls(),
+  );
 });
 
 it('lists host URLs over the gateway and the v2 API', async () => {
@@ -63,17 +85,26 @@ it('lists host URLs over the gateway and the v2 API', async () => {
 });
 
 it('serves a member that was started by hand with an address of another machine', async () => {
-  expect(urlsIn(await request(first + 200, '/v3/cluster/member/list', '{}'))).toEqual([`http://127.0.0.1:${first + 200}`]);
+  expect(urlsIn(await request(first + 200, '/v3/cluster/member/list', '{}'))).toEqual([
+    `http://127.0.0.1:${first + 200}`,
+  ]);
 });
 
 it('leaves values unchanged', async () => {
-  expect(await request(first, '/v3/kv/range', `{"key":"${btoa('url')}"}`)).toContain(btoa('http://localhost:3379'));
+  expect(await request(first, '/v3/kv/range', `{"key":"${btoa('url')}"}`)).toContain(
+    btoa('http://localhost:3379'),
+  );
 });
 
 for (const release of ETCDCTL_RELEASES)
   it(`${release.title} reaches every member with --cluster`, async (context) => {
     skipIfMissing(context, release);
     const flags = [`--endpoints=127.0.0.1:${first}`, '--dial-timeout=30s', '--command-timeout=30s'];
-    const { stdout } = await promisify(execFile)(release.program, [...flags, 'endpoint', 'status', '--cluster']);
+    const { stdout } = await promisify(execFile)(release.program, [
+      ...flags,
+      'endpoint',
+      'status',
+      '--cluster',
+    ]);
     for (const url of hostUrls()) expect(stdout).toContain(`${url},`);
   });

@@ -42,47 +42,77 @@ function grpcRewrite(path: string): Rewrite | undefined {
   return (body, map) => {
     // Every response of this service lists the members. The `member` of MemberAdd has no client URLs yet.
     const response = codec.decode(body) as Pick<rpc.MemberListResponse, 'members'>;
-    const members = response.members.map((member) => ({ ...member, clientURLs: map(member.clientURLs) }));
+    const members = response.members.map((member) => ({
+      ...member,
+      clientURLs: map(member.clientURLs),
+    }));
     return codec.encode({ ...response, members }).finish();
   };
 }
 
 const rewriteJson: Rewrite = (body, map) =>
   // The pattern matches only arrays of strings.
-  utf8(fromUtf8(body).replaceAll(CLIENT_URLS, (list) => JSON.stringify(map(JSON.parse(list) as string[]))));
+  utf8(
+    fromUtf8(body).replaceAll(CLIENT_URLS, (list) =>
+      JSON.stringify(map(JSON.parse(list) as string[])),
+    ),
+  );
 
-const rewriteMachines: Rewrite = (body, map) => utf8(map(fromUtf8(body).split(', ')).toSorted().join(', '));
+const rewriteMachines: Rewrite = (body, map) =>
+  utf8(map(fromUtf8(body).split(', ')).toSorted().join(', '));
 
 /** Returns how to rewrite the response, or undefined if it has no client URLs. Keys and values are never touched. */
 function rewriteFor(input: ExternalInput): Rewrite | undefined {
   if (input.do === 'call') return grpcRewrite(input.method);
   if (input.do !== 'http') return undefined;
   const target = unescape(input.target);
-  return MEMBERS_PATH.test(target) ? rewriteJson : MACHINES_PATH.test(target) ? rewriteMachines : undefined;
+  return MEMBERS_PATH.test(target)
+    ? rewriteJson
+    : MACHINES_PATH.test(target)
+      ? rewriteMachines
+      : undefined;
 }
 
 function withLength(head: HttpHead, length: number): HttpHead {
-  return { ...head, headers: head.headers.map(([name, value]) => [name, name === 'Content-Length' ? String(length) : value]) };
+  return {
+    ...head,
+    headers: head.headers.map(([name, value]) => [
+      name,
+      name === 'Content-Length' ? String(length) : value,
+    ]),
+  };
 }
 
 /** A member uses the port of the `Host` header to tell its client, peer and metrics listeners apart. */
 function withHostHeader(input: ExternalInput, from: number, to: number): ExternalInput {
   if (input.do !== 'http') return input;
   const headers = input.headers.map(
-    ([name, value]) => [name, name.toLowerCase() === 'host' && portOf(value) === from ? value.replace(PORT, `:${to}`) : value] as const,
+    ([name, value]) =>
+      [
+        name,
+        name.toLowerCase() === 'host' && portOf(value) === from
+          ? value.replace(PORT, `:${to}`)
+          : value,
+      ] as const,
   );
   return { ...input, headers };
 }
 
 /** Wraps a backend, which then sees only simulated addresses. @param addresses returns the current mapping */
-export function withHostAddresses(backend: Backend, addresses: () => readonly MemberAddress[]): Backend {
+export function withHostAddresses(
+  backend: Backend,
+  addresses: () => readonly MemberAddress[],
+): Backend {
   const map: MapUrls = (urls) => hostUrls(urls, addresses());
   return {
     ...backend,
     connect: (about, listener) => {
       const hostPort = portOf(about.endpoint);
-      const url = addresses().find((address) => address.port === hostPort && address.url.startsWith('http://'))?.url;
-      const endpoint = url === undefined ? about.endpoint : endpointOf(url).replace(/^localhost:/, '127.0.0.1:');
+      const url = addresses().find(
+        (address) => address.port === hostPort && address.url.startsWith('http://'),
+      )?.url;
+      const endpoint =
+        url === undefined ? about.endpoint : endpointOf(url).replace(/^localhost:/, '127.0.0.1:');
       const calls = new Map<number, { readonly rewrite: Rewrite; head?: HttpHead }>();
       const receive = (call: number, event: CallEvent): void => {
         const open = calls.get(call);
@@ -90,8 +120,15 @@ export function withHostAddresses(backend: Backend, addresses: () => readonly Me
         // The head waits for the body, whose length changes. These responses have a single message or body.
         if (event.type === 'http-head') return void (open.head = event);
         calls.delete(call);
-        const mapped = 'body' in event && event.body.length > 0 ? { ...event, body: open.rewrite(event.body, map) } : undefined;
-        if (open.head !== undefined) listener.call(call, mapped === undefined ? open.head : withLength(open.head, mapped.body.length));
+        const mapped =
+          'body' in event && event.body.length > 0
+            ? { ...event, body: open.rewrite(event.body, map) }
+            : undefined;
+        if (open.head !== undefined)
+          listener.call(
+            call,
+            mapped === undefined ? open.head : withLength(open.head, mapped.body.length),
+          );
         listener.call(call, mapped ?? event);
       };
       const connection = backend.connect({ ...about, endpoint }, { ...listener, call: receive });

@@ -17,17 +17,25 @@ const AUTHORITY = /^https?:\/\/[^/?]*/i;
 
 /** Node keeps the headers as pairs in one list. */
 const pairsOf = (raw: readonly string[]): readonly (readonly [string, string])[] =>
-  Array.from({ length: raw.length / 2 }, (_, i) => [raw[2 * i] ?? '', raw[2 * i + 1] ?? ''] as const);
+  Array.from(
+    { length: raw.length / 2 },
+    (_, i) => [raw[2 * i] ?? '', raw[2 * i + 1] ?? ''] as const,
+  );
 
 /** Forwards a request when its body is complete. */
-export function serveHttp(request: IncomingMessage, response: ServerResponse, connection: Connection): void {
+export function serveHttp(
+  request: IncomingMessage,
+  response: ServerResponse,
+  connection: Connection,
+): void {
   const max = Math.ceil(connection.requestBytesMax * JSON_FACTOR) + JSON_BYTES;
   const parts: Buffer[] = [];
   let bytes = 0;
   let call: Call | undefined;
   response.sendDate = false;
   // Go's server sends `Connection` only where it differs from the default of the HTTP version.
-  if ((request.httpVersion === '1.0') !== response.shouldKeepAlive) response.removeHeader('connection');
+  if ((request.httpVersion === '1.0') !== response.shouldKeepAlive)
+    response.removeHeader('connection');
   request.on('data', (data: Buffer) => {
     bytes += data.length;
     if (bytes <= max) parts.push(data);

@@ -14,7 +14,11 @@ import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import type { ExternalListener } from '#sim/external-clients/clients.ts';
 
 const backendThat = (onInput: (listener: ExternalListener) => void): Backend => ({
-  connect: (_about, listener) => ({ send: () => onInput(listener), close: () => undefined, isSilent: () => false }),
+  connect: (_about, listener) => ({
+    send: () => onInput(listener),
+    close: () => undefined,
+    isSilent: () => false,
+  }),
   requestBytesMax: () => 1000,
 });
 
@@ -26,14 +30,22 @@ async function listen(backend: Backend, connectionsMax?: number): Promise<number
 
 async function expectRefusal(port: number, message: string): Promise<void> {
   const response = await fetch(`http://127.0.0.1:${port}/version`);
-  expect([response.status, await response.json()]).toEqual([429, { error: message, message, code: 8 }]);
+  expect([response.status, await response.json()]).toEqual([
+    429,
+    { error: message, message, code: 8 },
+  ]);
   const client = new GrpcClient(`http://127.0.0.1:${port}`);
-  expect(await client.ask(MaintenanceService.Status, {})).toMatchObject({ status: 8, text: message });
+  expect(await client.ask(MaintenanceService.Status, {})).toMatchObject({
+    status: 8,
+    text: message,
+  });
   client.close();
 }
 
 it('a limit of the run reaches the client as the error of its call', async () => {
-  const port = await listen(backendThat((listener) => queueMicrotask(() => listener.ended('the run is full'))));
+  const port = await listen(
+    backendThat((listener) => queueMicrotask(() => listener.ended('the run is full'))),
+  );
   await expectRefusal(port, 'etcd-playground: the run is full');
 });
 
@@ -52,7 +64,10 @@ it('a connection beyond the limit of a member is refused', async () => {
 });
 
 it.each([
-  ['HTTP', (port: number) => connect(port, '127.0.0.1').end('GET /health HTTP/1.1\r\nHost: a\r\n\r\n')],
+  [
+    'HTTP',
+    (port: number) => connect(port, '127.0.0.1').end('GET /health HTTP/1.1\r\nHost: a\r\n\r\n'),
+  ],
   [
     'gRPC',
     (port: number, called: Promise<unknown>) => {
@@ -61,21 +76,28 @@ it.each([
       void called.then(() => client.close());
     },
   ],
-])('a connection that closes while it is cut off is released at once: %s', async (_protocol, callAndClose) => {
-  const events = new EventTarget();
-  const seen: string[] = [];
-  const report = (event: string): void => {
-    seen.push(event);
-    events.dispatchEvent(new Event(event));
-  };
-  const port = await listen({
-    connect: () => ({ send: () => report('send'), close: () => report('close'), isSilent: () => true }),
-    requestBytesMax: () => 1000,
-  });
-  callAndClose(port, once(events, 'send'));
-  await once(events, 'close');
-  expect(seen).toContain('send');
-});
+])(
+  'a connection that closes while it is cut off is released at once: %s',
+  async (_protocol, callAndClose) => {
+    const events = new EventTarget();
+    const seen: string[] = [];
+    const report = (event: string): void => {
+      seen.push(event);
+      events.dispatchEvent(new Event(event));
+    };
+    const port = await listen({
+      connect: () => ({
+        send: () => report('send'),
+        close: () => report('close'),
+        isSilent: () => true,
+      }),
+      requestBytesMax: () => 1000,
+    });
+    callAndClose(port, once(events, 'send'));
+    await once(events, 'close');
+    expect(seen).toContain('send');
+  },
+);
 
 it('a call beyond the limit of a connection is refused until another one ends', () => {
   const connection = new Connection(
@@ -84,15 +106,30 @@ it('a call beyond the limit of a connection is refused until another one ends', 
     () => undefined,
   );
   const events: CallEvent[] = [];
-  const open = () => connection.open('', { do: 'call', method: '', body: EMPTY_BYTES }, (event) => events.push(event));
+  const open = () =>
+    connection.open('', { do: 'call', method: '', body: EMPTY_BYTES }, (event) =>
+      events.push(event),
+    );
   const [first] = Array.from({ length: CALLS_MAX + 1 }, open);
   first?.cancel();
   open();
-  expect(events).toEqual([{ type: 'end', code: 8, message: 'etcd-playground: a connection has at most 100000 open calls' }]);
+  expect(events).toEqual([
+    {
+      type: 'end',
+      code: 8,
+      message: 'etcd-playground: a connection has at most 100000 open calls',
+    },
+  ]);
 });
 
 it('an HTTP request beyond the limit of size is refused', async () => {
   const port = await listen(backendThat(() => undefined));
-  const response = await fetch(`http://127.0.0.1:${port}/v3/kv/put`, { method: 'POST', body: 'x'.repeat(100_000) });
-  expect([response.status, await response.text()]).toEqual([429, expect.stringContaining('larger than max (100000 vs. 67036)')]);
+  const response = await fetch(`http://127.0.0.1:${port}/v3/kv/put`, {
+    method: 'POST',
+    body: 'x'.repeat(100_000),
+  });
+  expect([response.status, await response.text()]).toEqual([
+    429,
+    expect.stringContaining('larger than max (100000 vs. 67036)'),
+  ]);
 });

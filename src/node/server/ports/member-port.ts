@@ -3,7 +3,11 @@
  * a connection tell which it is.
  */
 
-import { createServer as createHttpServer, type Server as HttpServer, type ServerResponse } from 'node:http';
+import {
+  createServer as createHttpServer,
+  type Server as HttpServer,
+  type ServerResponse,
+} from 'node:http';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 
@@ -48,7 +52,12 @@ export class MemberPort {
     this.port = port;
     this.#server = server;
     this.#backend = backend;
-    const options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0, maxHeaderSize: HEADERS_BYTES_MAX };
+    const options = {
+      keepAliveTimeout: 0,
+      requestTimeout: 0,
+      headersTimeout: 0,
+      maxHeaderSize: HEADERS_BYTES_MAX,
+    };
     this.#http = createHttpServer(options, (request, response) => {
       const connection = this.#byStream.get(request.socket);
       if (PROBE_PATH.test(request.url ?? '')) this.#probes.set(request.socket, response);
@@ -62,7 +71,11 @@ export class MemberPort {
   }
 
   /** Opens a port. @throws Error if somebody else has it */
-  static listen(port: number, backend: Backend, connectionsMax = CONNECTIONS_MAX): Promise<MemberPort> {
+  static listen(
+    port: number,
+    backend: Backend,
+    connectionsMax = CONNECTIONS_MAX,
+  ): Promise<MemberPort> {
     const server = createServer({ noDelay: true, allowHalfOpen: true });
     // Leaves room for the connections that are being refused; beyond it they are closed at once.
     server.maxConnections = 2 * connectionsMax;
@@ -97,7 +110,8 @@ export class MemberPort {
     let prefix: Buffer = Buffer.alloc(0);
     const detectProtocol = (data: Buffer): void => {
       prefix = Buffer.concat([prefix, data]);
-      if (prefix.length < HTTP2_PREFIX.length && HTTP2_PREFIX.startsWith(prefix.toString('latin1'))) return;
+      if (prefix.length < HTTP2_PREFIX.length && HTTP2_PREFIX.startsWith(prefix.toString('latin1')))
+        return;
       socket.off('data', detectProtocol);
       // etcd closes connections of other protocols, such as TLS, without a response.
       if (/^[A-Za-z]/.test(prefix.toString('latin1', 0, 1))) this.#serve(socket, prefix);
@@ -111,9 +125,13 @@ export class MemberPort {
 
   #serve(socket: Socket, prefix: Buffer): void {
     const isHttp2 = prefix.toString('latin1', 0, HTTP2_PREFIX.length) === HTTP2_PREFIX;
-    const about = { endpoint: `${HOST}:${this.port}`, address: `${socket.remoteAddress ?? HOST}:${socket.remotePort ?? 0}` };
+    const about = {
+      endpoint: `${HOST}:${this.port}`,
+      address: `${socket.remoteAddress ?? HOST}:${socket.remotePort ?? 0}`,
+    };
     const connection = new Connection(this.#backend, about, () => socket.destroy());
-    if (this.#served >= this.#connectionsMax) connection.refuse(`a member has at most ${this.#connectionsMax} connections`);
+    if (this.#served >= this.#connectionsMax)
+      connection.refuse(`a member has at most ${this.#connectionsMax} connections`);
     const session = isHttp2 ? new GrpcSession() : undefined;
     const stream: GatedStream = new GatedStream(socket, prefix, {
       isSilent: () => this.#isFrozen || connection.isSilent,

@@ -26,7 +26,8 @@ export class MemberPorts {
   /** Opens, closes and freezes ports to match the members. */
   update(places: readonly MemberPlace[]): void {
     this.#places = places;
-    for (const port of Array.from(this.#ports.keys())) if (!places.some((place) => place.port === port)) void this.#closePort(port);
+    for (const port of Array.from(this.#ports.keys()))
+      if (!places.some((place) => place.port === port)) void this.#closePort(port);
     for (const { port, isFrozen } of places) {
       if (!this.#ports.has(port)) this.#ports.set(port, this.#listen(port));
       this.#open.get(port)?.update(isFrozen);
@@ -64,7 +65,11 @@ export class MemberPorts {
     const open = this.#open.get(port);
     this.#open.delete(port);
     // One that is open refuses from this moment on.
-    const closed = (open === undefined ? (opening?.then((later) => later?.close()) ?? Promise.resolve()) : open.close()).then(() => {
+    const closed = (
+      open === undefined
+        ? (opening?.then((later) => later?.close()) ?? Promise.resolve())
+        : open.close()
+    ).then(() => {
       this.#open.delete(port);
       if (this.#closing.get(port) === closed) this.#closing.delete(port);
     });

@@ -33,10 +33,23 @@ interface Received {
   readonly body: Buffer;
 }
 
-async function ask(path: string, body: Buffer, headers: Readonly<Record<string, string>> = {}): Promise<Received> {
+async function ask(
+  path: string,
+  body: Buffer,
+  headers: Readonly<Record<string, string>> = {},
+): Promise<Received> {
   const session = connectHttp2(endpoint);
-  const stream = session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc', ...headers });
-  const heard: { headers: IncomingHttpHeaders; trailers: IncomingHttpHeaders; parts: Buffer[] } = { headers: {}, trailers: {}, parts: [] };
+  const stream = session.request({
+    ':method': 'POST',
+    ':path': path,
+    'content-type': 'application/grpc',
+    ...headers,
+  });
+  const heard: { headers: IncomingHttpHeaders; trailers: IncomingHttpHeaders; parts: Buffer[] } = {
+    headers: {},
+    trailers: {},
+    parts: [],
+  };
   stream.on('response', (given) => (heard.headers = given));
   stream.on('trailers', (given: IncomingHttpHeaders) => (heard.trailers = given));
   stream.on('data', (data: Buffer) => heard.parts.push(data));
@@ -45,12 +58,24 @@ async function ask(path: string, body: Buffer, headers: Readonly<Record<string, 
   session.close();
   const all = { ...heard.headers, ...heard.trailers };
   const text = (name: string): string | undefined => all[name]?.toString();
-  return { headers: heard.headers, end: [text('grpc-status'), text('grpc-message')], body: Buffer.concat(heard.parts) };
+  return {
+    headers: heard.headers,
+    end: [text('grpc-status'), text('grpc-message')],
+    body: Buffer.concat(heard.parts),
+  };
 }
 
 describe('gRPC', () => {
   it.each([
-    ['what is no message', RANGE, frameMessage(Buffer.from('{}')), {}, 200, '13', 'grpc: error unmarshalling request: unexpected EOF'],
+    [
+      'what is no message',
+      RANGE,
+      frameMessage(Buffer.from('{}')),
+      {},
+      200,
+      '13',
+      'grpc: error unmarshalling request: unexpected EOF',
+    ],
     ['half a message', RANGE, frameMessage(getA).subarray(0, 6), {}, 200, '2', 'unexpected EOF'],
     [
       'what is compressed in another way',
@@ -70,7 +95,15 @@ describe('gRPC', () => {
       '13',
       'grpc: compressed flag set with identity or empty encoding',
     ],
-    ['no method', '/etcdserverpb.KV', frameMessage(getA), {}, 200, '12', 'malformed method name: "/etcdserverpb.KV"'],
+    [
+      'no method',
+      '/etcdserverpb.KV',
+      frameMessage(getA),
+      {},
+      200,
+      '12',
+      'malformed method name: "/etcdserverpb.KV"',
+    ],
     [
       'a timeout that is none',
       RANGE,
@@ -105,7 +138,9 @@ describe('gRPC', () => {
   });
 
   it('is compressed both ways for who asks so', async () => {
-    const { headers, end, body } = await ask(RANGE, frameMessage(gzipSync(getA), true), { 'grpc-encoding': 'gzip' });
+    const { headers, end, body } = await ask(RANGE, frameMessage(gzipSync(getA), true), {
+      'grpc-encoding': 'gzip',
+    });
     expect([headers['grpc-encoding'], ...end]).toEqual(['gzip', '0', '']);
     const [frame] = new FrameReader(1000).add(body);
     if (frame?.type !== 'message') throw new Error('a message was expected');
@@ -121,9 +156,12 @@ describe('gRPC', () => {
   });
 
   it('refuses a stream on which nothing was said, where a leader is asked for and there is none', async () => {
-    const alone = await testCluster('play until leader\nplay run 100ms\nplay kill 2 3\nplay run 1h');
+    const alone = await testCluster(
+      'play until leader\nplay run 100ms\nplay kill 2 3\nplay run 1h',
+    );
     const client = new GrpcClient(alone.endpoints[0] ?? '');
-    const { status, text } = await client.open(LeaseService.LeaseKeepAlive, { hasleader: 'true' }).ended;
+    const { status, text } = await client.open(LeaseService.LeaseKeepAlive, { hasleader: 'true' })
+      .ended;
     client.close();
     expect([status, text]).toEqual([14, 'etcdserver: no leader']);
     await alone.stop();
@@ -177,7 +215,9 @@ describe('gRPC', () => {
       key: utf8(`big${i}`),
       value: new Uint8Array(1024 * 1024).fill(120),
     });
-    const answers = await Promise.all(Array.from({ length: 6 }, (_, i) => client.ask(KVService.Put, put(i))));
+    const answers = await Promise.all(
+      Array.from({ length: 6 }, (_, i) => client.ask(KVService.Put, put(i))),
+    );
     client.close();
     expect(answers.map(({ status }) => status)).toEqual(Array(6).fill(0));
   });

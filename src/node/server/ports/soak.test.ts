@@ -7,7 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
 import { skipIfMissing, type Prerequisite } from '#base/testing/skip.ts';
-import { ETCD_RELEASES, ETCDCTL_RELEASES, type Release } from '#node/server/testing/etcd-releases.ts';
+import {
+  ETCD_RELEASES,
+  ETCDCTL_RELEASES,
+  type Release,
+} from '#node/server/testing/etcd-releases.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
 import { CONNECTION_WORKLOADS, IDLE_WORKLOAD } from '#node/server/testing/soak/connections.ts';
@@ -18,7 +22,11 @@ import { testCluster } from '#node/server/testing/test-cluster.ts';
 
 const IS_LONG = process.env['npm_lifecycle_event'] === 'soak';
 const SCALE = IS_LONG ? 5 : 1;
-const WORKLOADS = [...STREAM_WORKLOADS, ...CONNECTION_WORKLOADS, ...(IS_LONG ? [IDLE_WORKLOAD] : [])];
+const WORKLOADS = [
+  ...STREAM_WORKLOADS,
+  ...CONNECTION_WORKLOADS,
+  ...(IS_LONG ? [IDLE_WORKLOAD] : []),
+];
 
 function releaseOf(releases: readonly Release[]): Release {
   const release = releases.find(({ version }) => version === '3.5.16');
@@ -46,7 +54,10 @@ async function startReal(): Promise<Cluster> {
 
 async function startPlayground(): Promise<Cluster> {
   const cluster = await testCluster();
-  return { endpoints: cluster.endpoints, stop: async () => expect((await cluster.stop()).violations).toEqual([]) };
+  return {
+    endpoints: cluster.endpoints,
+    stop: async () => expect((await cluster.stop()).violations).toEqual([]),
+  };
 }
 
 describe.each<[string, () => Promise<Cluster>, readonly Prerequisite[]]>([

@@ -11,10 +11,21 @@ import type { Prerequisite } from '#base/testing/skip.ts';
 
 const PROGRAM = 'openssl';
 
-export const OPENSSL: Prerequisite = { isMissing: spawnSync(PROGRAM, ['version']).status !== 0, skipReason: 'openssl is not installed' };
+export const OPENSSL: Prerequisite = {
+  isMissing: spawnSync(PROGRAM, ['version']).status !== 0,
+  skipReason: 'openssl is not installed',
+};
 
 /** LibreSSL, the openssl of macOS, may write explicit curve parameters by default, which TLS rejects. */
-const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-pkeyopt', 'ec_param_enc:named_curve', '-nodes'];
+const NEW_KEY = [
+  '-newkey',
+  'ec',
+  '-pkeyopt',
+  'ec_paramgen_curve:prime256v1',
+  '-pkeyopt',
+  'ec_param_enc:named_curve',
+  '-nodes',
+];
 
 export interface Certificates {
   readonly folder: string;
@@ -27,18 +38,41 @@ export interface Certificates {
 export function makeCertificates(commonName = 'own'): Certificates {
   const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
   const file = (name: string): string => join(folder, name);
-  const openssl = (...args: readonly string[]): unknown => execFileSync(PROGRAM, args, { stdio: 'ignore' });
-  writeFileSync(file('extensions'), 'subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n');
-  const [ca, caKey, cert, key, request] = ['ca.crt', 'ca.key', 'own.crt', 'own.key', 'own.csr'].map(file) as [
-    string,
-    string,
-    string,
-    string,
-    string,
-  ]; // as many
-  openssl('req', '-x509', ...NEW_KEY, '-keyout', caKey, '-out', ca, '-subj', '/CN=authority', '-days', '2');
+  const openssl = (...args: readonly string[]): unknown =>
+    execFileSync(PROGRAM, args, { stdio: 'ignore' });
+  writeFileSync(
+    file('extensions'),
+    'subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n',
+  );
+  const [ca, caKey, cert, key, request] = ['ca.crt', 'ca.key', 'own.crt', 'own.key', 'own.csr'].map(
+    file,
+  ) as [string, string, string, string, string]; // as many
+  openssl(
+    'req',
+    '-x509',
+    ...NEW_KEY,
+    '-keyout',
+    caKey,
+    '-out',
+    ca,
+    '-subj',
+    '/CN=authority',
+    '-days',
+    '2',
+  );
   openssl('req', ...NEW_KEY, '-keyout', key, '-out', request, '-subj', `/CN=${commonName}`);
-  const signed = ['-CA', ca, '-CAkey', caKey, '-set_serial', '1', '-days', '2', '-extfile', file('extensions')];
+  const signed = [
+    '-CA',
+    ca,
+    '-CAkey',
+    caKey,
+    '-set_serial',
+    '1',
+    '-days',
+    '2',
+    '-extfile',
+    file('extensions'),
+  ];
   openssl('x509', '-req', '-in', request, '-out', cert, ...signed);
   return { folder, ca, cert, key };
 }

@@ -8,7 +8,9 @@ import type { Prerequisite } from '#base/testing/skip.ts';
 
 /** Tests run with each of these, and are skipped for one that is missing. */
 const WANTED = ['3.4.23', '3.5.16'];
-const UNPACKED = ['etcd-3.4.23', 'etcd-3.5.16'].map((name) => `${process.cwd()}/node_modules/.cache/${name}/usr/bin/etcd`);
+const UNPACKED = ['etcd-3.4.23', 'etcd-3.5.16'].map(
+  (name) => `${process.cwd()}/node_modules/.cache/${name}/usr/bin/etcd`,
+);
 const SERVERS = [process.env['ETCD'] ?? [], 'etcd', UNPACKED].flat();
 
 export interface Release extends Prerequisite {
@@ -19,9 +21,15 @@ export interface Release extends Prerequisite {
   readonly title: string;
 }
 
-function releasesOf(name: string, programs: readonly string[], versionArgument: string): readonly Release[] {
+function releasesOf(
+  name: string,
+  programs: readonly string[],
+  versionArgument: string,
+): readonly Release[] {
   const found = programs.flatMap((program) => {
-    const { stdout } = spawnSync(program, [versionArgument], { env: { PATH: process.env['PATH'] } });
+    const { stdout } = spawnSync(program, [versionArgument], {
+      env: { PATH: process.env['PATH'] },
+    });
     const version = /version: (\S+)/i.exec(String(stdout))?.[1];
     return version === undefined ? [] : [{ version, program }];
   });
@@ -29,7 +37,13 @@ function releasesOf(name: string, programs: readonly string[], versionArgument: 
     const program = found.find((each) => each.version === version)?.program ?? '';
     const isMissing = program === '';
     const title = `${name} ${version}${isMissing ? ' (not on this machine)' : ''}`;
-    return { version, program, isMissing, title, skipReason: `${name} ${version} is not installed` };
+    return {
+      version,
+      program,
+      isMissing,
+      title,
+      skipReason: `${name} ${version} is not installed`,
+    };
   });
 }
 

@@ -1,6 +1,11 @@
 /** A small gRPC client over Node's HTTP/2, for tests: it shows what comes over the wire. */
 
-import { connect, type IncomingHttpHeaders, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
+import {
+  connect,
+  type IncomingHttpHeaders,
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+} from 'node:http2';
 
 import type { Method } from '#etcd/api/rpc.ts';
 import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
@@ -23,7 +28,11 @@ export class GrpcStream<Request, Response> {
   readonly ended: Promise<Reply<Response>>;
   readonly #heard: (() => void)[] = [];
 
-  constructor(session: ClientHttp2Session, method: Method<Request, Response>, headers: Readonly<Record<string, string>> = {}) {
+  constructor(
+    session: ClientHttp2Session,
+    method: Method<Request, Response>,
+    headers: Readonly<Record<string, string>> = {},
+  ) {
     this.#method = method;
     const frames = new FrameReader(MESSAGE_MAX);
     this.stream = session.request({
@@ -44,7 +53,8 @@ export class GrpcStream<Request, Response> {
     this.stream.on('response', look);
     this.stream.on('trailers', look);
     this.stream.on('data', (data: Buffer) => {
-      for (const frame of frames.add(data)) if (frame.type === 'message') this.messages.push(method.response.decode(frame.body));
+      for (const frame of frames.add(data))
+        if (frame.type === 'message') this.messages.push(method.response.decode(frame.body));
       for (const heard of this.#heard.splice(0)) heard();
     });
     this.stream.on('error', () => undefined);
@@ -62,7 +72,8 @@ export class GrpcStream<Request, Response> {
 
   /** Resolves when so many messages have come, or the stream has ended. */
   async until(count: number): Promise<void> {
-    while (this.messages.length < count && !this.stream.closed) await new Promise<void>((resolve) => this.#heard.push(resolve));
+    while (this.messages.length < count && !this.stream.closed)
+      await new Promise<void>((resolve) => this.#heard.push(resolve));
   }
 }
 
@@ -74,7 +85,10 @@ export class GrpcClient {
     this.session.on('error', () => undefined); // its calls end too
   }
 
-  open<Request, Response>(method: Method<Request, Response>, headers?: Readonly<Record<string, string>>): GrpcStream<Request, Response> {
+  open<Request, Response>(
+    method: Method<Request, Response>,
+    headers?: Readonly<Record<string, string>>,
+  ): GrpcStream<Request, Response> {
     return new GrpcStream(this.session, method, headers);
   }
 

@@ -29,7 +29,11 @@ const ended = (child: ChildProcess): Promise<void> =>
   });
 
 /** Starts a cluster. @param flags further ones for each member */
-export async function startEtcd(count: number, flags: readonly string[] = [], program = DEFAULT_PROGRAM): Promise<RealEtcd> {
+export async function startEtcd(
+  count: number,
+  flags: readonly string[] = [],
+  program = DEFAULT_PROGRAM,
+): Promise<RealEtcd> {
   const folder = mkdtempSync(join(tmpdir(), 'real-etcd-'));
   const first = await freeClientPort(2 * count);
   const scheme = flags.some((flag) => flag.startsWith('--cert-file')) ? 'https' : 'http';

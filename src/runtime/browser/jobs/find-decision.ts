@@ -13,10 +13,12 @@ export function findDecision(
   const { connect, lost, close } = startEngine();
   const failure = lost.then((reason) => Promise.reject(new Error(reason)));
   const replayer = wrap<Replayer>(connect());
-  const answer = Promise.race([replayer.findDecision(run, proxy(onProgress)), failure]).finally(() => {
-    // Held until here: comlink closes the port of a proxy that is collected, also in the middle of a call.
-    replayer[releaseProxy]();
-    close();
-  });
+  const answer = Promise.race([replayer.findDecision(run, proxy(onProgress)), failure]).finally(
+    () => {
+      // Held until here: comlink closes the port of a proxy that is collected, also in the middle of a call.
+      replayer[releaseProxy]();
+      close();
+    },
+  );
   return { answer, end: close };
 }

@@ -15,7 +15,12 @@ function answer({ file, model, initial }: HistoryQuestion): HistoryAnswer {
   const text = readText(file);
   return text.type === 'error'
     ? { type: 'error', line: 0, message: problemText(text.problem) }
-    : shownHistory(checkHistoryFile(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] }));
+    : shownHistory(
+        checkHistoryFile(text.text, {
+          model,
+          initial: initial === undefined ? undefined : [typedValue(initial)],
+        }),
+      );
 }
 
 onmessage = ({ data }: MessageEvent<HistoryQuestion>) => postMessage(answer(data));

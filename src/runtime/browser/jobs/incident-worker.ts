@@ -6,7 +6,8 @@ import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
 
 export type IncidentNews =
   /** How much of the files has been read, from 0 to 1. */
-  { readonly type: 'progress'; readonly part: number } | { readonly type: 'answer'; readonly answer: IncidentAnswer };
+  | { readonly type: 'progress'; readonly part: number }
+  | { readonly type: 'answer'; readonly answer: IncidentAnswer };
 
 /** Milliseconds between two messages of how far it is. */
 const OFTEN = 80;
@@ -27,7 +28,9 @@ async function read(files: readonly File[]): Promise<IncidentAnswer> {
   }
   const sizes = logs.map(({ bytes }) => bytes.length * (isGzip(bytes) ? UNPACKED : 1));
   const all = sizes.reduce((sum, size) => sum + size, 0);
-  const year = new Date(Math.max(...files.map(({ lastModified }) => lastModified))).getUTCFullYear();
+  const year = new Date(
+    Math.max(...files.map(({ lastModified }) => lastModified)),
+  ).getUTCFullYear();
   const steps = answerLogs(logs, year);
   let [told, most] = [0, 0];
   for (let step = steps.next(); ; step = steps.next()) {

@@ -3,7 +3,10 @@
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { Answer } from '#analysis/reachability/check.ts';
 
-export function judgeDrawing(drawing: StateSketch): { readonly answer: Promise<Answer>; readonly end: () => void } {
+export function judgeDrawing(drawing: StateSketch): {
+  readonly answer: Promise<Answer>;
+  readonly end: () => void;
+} {
   const worker = new Worker(new URL('./possible-worker.ts', import.meta.url), { type: 'module' });
   const answer = new Promise<Answer>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<Answer>) => {

@@ -14,7 +14,8 @@ export function judgeHistory(
       resolve(found);
     };
     worker.onmessage = ({ data }: MessageEvent<HistoryAnswer>) => done(data);
-    worker.onerror = ({ message }) => done({ type: 'error', line: 0, message: message || 'the checker could not be loaded' });
+    worker.onerror = ({ message }) =>
+      done({ type: 'error', line: 0, message: message || 'the checker could not be loaded' });
   });
   const question: HistoryQuestion = { file, ...options };
   worker.postMessage(question);

@@ -3,7 +3,10 @@
 import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
 import type { SnapshotQuestion } from '#runtime/browser/jobs/snapshot-worker.ts';
 
-export function readSnapshot(file: File, prefix: string): { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void } {
+export function readSnapshot(
+  file: File,
+  prefix: string,
+): { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void } {
   const worker = new Worker(new URL('./snapshot-worker.ts', import.meta.url), { type: 'module' });
   const answer = new Promise<SnapshotAnswer>((resolve) => {
     const done = (found: SnapshotAnswer): void => {
@@ -13,7 +16,11 @@ export function readSnapshot(file: File, prefix: string): { readonly answer: Pro
     worker.onmessage = ({ data }: MessageEvent<SnapshotAnswer>) => done(data);
     // Most likely there is not enough memory.
     worker.onerror = ({ message }) =>
-      done({ type: 'error', problem: 'unreadable', detail: message || 'the snapshot reader could not be loaded' });
+      done({
+        type: 'error',
+        problem: 'unreadable',
+        detail: message || 'the snapshot reader could not be loaded',
+      });
   });
   const question: SnapshotQuestion = { file, prefix };
   worker.postMessage(question);

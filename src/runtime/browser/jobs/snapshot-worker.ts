@@ -3,7 +3,11 @@
 import { isGzip } from '#base/files/is-gzip.ts';
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
-import { SNAPSHOT_BYTES_MAX, type SnapshotAnswer, type SnapshotProblem } from '#protocol/data/snapshot.ts';
+import {
+  SNAPSHOT_BYTES_MAX,
+  type SnapshotAnswer,
+  type SnapshotProblem,
+} from '#protocol/data/snapshot.ts';
 
 export interface SnapshotQuestion {
   readonly file: File;
@@ -37,7 +41,10 @@ async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
 
 async function answer({ file, prefix }: SnapshotQuestion): Promise<SnapshotAnswer> {
   const content = await contentOf(file).catch((): SnapshotProblem => 'unreadable');
-  return typeof content === 'string' ? { type: 'error', problem: content, detail: '' } : readRealSnapshot(content, utf8(prefix));
+  return typeof content === 'string'
+    ? { type: 'error', problem: content, detail: '' }
+    : readRealSnapshot(content, utf8(prefix));
 }
 
-onmessage = ({ data }: MessageEvent<SnapshotQuestion>) => void answer(data).then((found) => postMessage(found));
+onmessage = ({ data }: MessageEvent<SnapshotQuestion>) =>
+  void answer(data).then((found) => postMessage(found));

@@ -21,7 +21,8 @@ export class Tally {
   readonly claims = new Map<string, number>();
 }
 
-const count = (counts: Map<string, number>, kind: string): void => void counts.set(kind, (counts.get(kind) ?? 0) + 1);
+const count = (counts: Map<string, number>, kind: string): void =>
+  void counts.set(kind, (counts.get(kind) ?? 0) + 1);
 
 /** How closely a run is questioned. */
 export interface Questioning {
@@ -39,7 +40,12 @@ export interface Questioning {
 const PAST_MICROS = 1_000_000;
 
 /** What is said of a run at random instants and is not so. */
-export async function liesIn(run: RandomRun, random: Prng, how: Questioning, tally: Tally): Promise<readonly string[]> {
+export async function liesIn(
+  run: RandomRun,
+  random: Prng,
+  how: Questioning,
+  tally: Tally,
+): Promise<readonly string[]> {
   const { lab, endsAt } = run;
   const instants = (length: number, from: number, micros: number): readonly number[] =>
     Array.from({ length }, () => from + random.nextBelow(micros)).sort((a, b) => a - b);
@@ -53,7 +59,9 @@ export async function liesIn(run: RandomRun, random: Prng, how: Questioning, tal
   for (const at of instants(how.past, random.nextBelow(endsAt - PAST_MICROS), PAST_MICROS)) {
     const context = await lab.lookingBack(at);
     if (context === undefined) continue;
-    found.push(...(await liesAt(context, run, random, how, tally)).map((lie) => `looking back: ${lie}`));
+    found.push(
+      ...(await liesAt(context, run, random, how, tally)).map((lie) => `looking back: ${lie}`),
+    );
     tally.past++;
   }
   return found;
@@ -84,7 +92,10 @@ async function liesAt(
   const forgetful: ExplainContext = { ...context, earlier: () => Promise.resolve(undefined) };
   const selections = [...(await selectionsAt(context, lab.items, witness, random, how.share))];
   for (const selection of selections) {
-    const { question, reasons, chain } = await answers.why(random.nextFloat() < how.replayed ? context : forgetful, selection);
+    const { question, reasons, chain } = await answers.why(
+      random.nextFloat() < how.replayed ? context : forgetful,
+      selection,
+    );
     const asked = `asked at ${context.now} of ${JSON.stringify(selection ?? 'all')}: ${question.type}`;
     count(tally.questions, question.type);
     const isTrue =
@@ -97,10 +108,13 @@ async function liesAt(
       if (!(await isSo(reason))) found.push(`${JSON.stringify(reason)}, ${asked}`);
     }
     // Now and then somebody chooses a reason, and so asks about its event.
-    const chosen = random.nextBelow(8) === 0 ? reasons[random.nextBelow(reasons.length + 1)] : undefined;
+    const chosen =
+      random.nextBelow(8) === 0 ? reasons[random.nextBelow(reasons.length + 1)] : undefined;
     if (chosen?.at !== undefined)
       selections.push(
-        chosen.fact.type === 'message' ? { type: 'message', id: chosen.event } : { type: 'event', id: chosen.event, at: chosen.at },
+        chosen.fact.type === 'message'
+          ? { type: 'message', id: chosen.event }
+          : { type: 'event', id: chosen.event, at: chosen.at },
       );
     if (selection?.type === 'request') found.push(...lifeLies(context, selection.id, witness));
   }

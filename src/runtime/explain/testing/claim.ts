@@ -6,5 +6,8 @@ export type Kind = WhyFact['type'];
  * Written from what the words say. The moment is that of which the reason speaks, its event that which the reason
  * names.
  */
-type Check<K extends Kind> = (fact: Extract<WhyFact, { readonly type: K }>, moment: Moment) => boolean | Promise<boolean>;
+type Check<K extends Kind> = (
+  fact: Extract<WhyFact, { readonly type: K }>,
+  moment: Moment,
+) => boolean | Promise<boolean>;
 export type Claims<K extends Kind> = { readonly [T in K]: Check<T> };

@@ -6,8 +6,10 @@ import type { Journey, Moment } from '#runtime/explain/testing/moment.ts';
 import type { LogPosition, SilenceReason } from '#protocol/explain/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
-const isOlder = (a: LogPosition, b: LogPosition): boolean => a.term < b.term || (a.term === b.term && a.index < b.index);
-const votersBy = (still: Still, member: string): number => simMemberOf(still, member)?.status?.voters.length ?? 0;
+const isOlder = (a: LogPosition, b: LogPosition): boolean =>
+  a.term < b.term || (a.term === b.term && a.index < b.index);
+const votersBy = (still: Still, member: string): number =>
+  simMemberOf(still, member)?.status?.voters.length ?? 0;
 
 /** Whether a member is silent to another for the reason that is given. */
 export function isSilent(m: Moment, member: string, to: string, reason: SilenceReason): boolean {
@@ -21,9 +23,13 @@ export function isSilent(m: Moment, member: string, to: string, reason: SilenceR
     case 'lost':
     case 'missed': {
       const ends = upTo(m.witness.endedOn(m.actor(member), m.actor(to)), m.at);
-      const arrived = ends.findLast(({ event, at }) => event.type === 'message-delivered' && at < m.at)?.at ?? 0;
+      const arrived =
+        ends.findLast(({ event, at }) => event.type === 'message-delivered' && at < m.at)?.at ?? 0;
       return ends.some(
-        ({ event, at }) => event.type === 'message-lost' && (event.reason === 'dead') === (reason === 'missed') && at >= arrived,
+        ({ event, at }) =>
+          event.type === 'message-lost' &&
+          (event.reason === 'dead') === (reason === 'missed') &&
+          at >= arrived,
       );
     }
     case 'not-leading':
@@ -55,7 +61,12 @@ export const ELECTION_CLAIMS: Claims<
 > = {
   'timed-out': ({ member, ticks, micros }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'election-started' || told.event.ticks !== ticks || told.actor !== m.actor(member)) return false;
+    if (
+      told?.event.type !== 'election-started' ||
+      told.event.ticks !== ticks ||
+      told.actor !== m.actor(member)
+    )
+      return false;
     const { term } = told.event;
     // "About": the first of the ticks may have come just after it heard, and one that a frozen member missed comes at
     // its thaw.
@@ -63,28 +74,47 @@ export const ELECTION_CLAIMS: Claims<
     // Who leads an older term, or was removed, is not heard.
     const last = upTo(m.heard(member), told.at - 1).findLast(({ at, event }) => {
       const sent = m.witness.get(event.sent)?.event;
-      return !(sent?.type === 'message-sent' && sent.term < term) && isVoterOf(m, member, event.from, at);
+      return (
+        !(sent?.type === 'message-sent' && sent.term < term) && isVoterOf(m, member, event.from, at)
+      );
     });
     return last === undefined || clockOf(m, member, last.at) <= since;
   },
   'asked-to-campaign': ({ member, by }, m) => {
-    if (by === 'visitor') return m.trace('timeout-forced').some(({ event }) => event.member === m.actor(member));
+    if (by === 'visitor')
+      return m.trace('timeout-forced').some(({ event }) => event.member === m.actor(member));
     return m.core('timeout-now-received').some(({ actor }) => actor === m.actor(member));
   },
   'last-heard': ({ member, leader, before }, m) => {
     const heard = m.heard(member);
-    const last = heard.some(({ event, at }) => event.from === m.actor(leader) && at === m.at - before);
+    const last = heard.some(
+      ({ event, at }) => event.from === m.actor(leader) && at === m.at - before,
+    );
     return last && heard.every(({ at }) => at <= m.at - before || at === m.at);
   },
   'never-heard': ({ member }, m) => {
-    const began = m.trace('member-started').findLast(({ event }) => event.member === m.actor(member));
-    return began !== undefined && m.heard(member).every(({ at, place }) => place < began.place || at === m.at);
+    const began = m
+      .trace('member-started')
+      .findLast(({ event }) => event.member === m.actor(member));
+    return (
+      began !== undefined &&
+      m.heard(member).every(({ at, place }) => place < began.place || at === m.at)
+    );
   },
   silent: ({ member, to, reason }, m) => isSilent(m, member, to, reason),
   'pre-vote-won': ({ member, granted, voters }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'votes-counted' || told.event.message !== 'MsgPreVoteResp' || told.event.granted !== granted) return false;
-    return told.actor === m.actor(member) && granted >= majority(voters) && votersAt(m, told.actor, told.at).includes(voters);
+    if (
+      told?.event.type !== 'votes-counted' ||
+      told.event.message !== 'MsgPreVoteResp' ||
+      told.event.granted !== granted
+    )
+      return false;
+    return (
+      told.actor === m.actor(member) &&
+      granted >= majority(voters) &&
+      votersAt(m, told.actor, told.at).includes(voters)
+    );
   },
   ballot: ({ voter, candidate, granted, pre }, m) => {
     const { told } = m;
@@ -92,47 +122,82 @@ export const ELECTION_CLAIMS: Claims<
     if (voter === candidate) return granted;
     if (told === undefined || told.actor !== m.actor(voter)) return false;
     const { event } = told;
-    if (event.type !== 'vote-cast' && event.type !== 'vote-rejected' && event.type !== 'vote-ignored-in-lease') return false;
-    return event.message === message && m.idName(event.peer) === candidate && (event.type === 'vote-cast') === granted;
+    if (
+      event.type !== 'vote-cast' &&
+      event.type !== 'vote-rejected' &&
+      event.type !== 'vote-ignored-in-lease'
+    )
+      return false;
+    return (
+      event.message === message &&
+      m.idName(event.peer) === candidate &&
+      (event.type === 'vote-cast') === granted
+    );
   },
   'no-ballot': ({ voter, candidate, reason }, m) => {
     const actor = m.actor(candidate);
-    const began = [...m.core('became-candidate'), ...m.core('became-pre-candidate')].filter((told) => told.actor === actor);
+    const began = [...m.core('became-candidate'), ...m.core('became-pre-candidate')].filter(
+      (told) => told.actor === actor,
+    );
     const since = Math.max(0, ...began.map(({ at }) => at));
     const during = ({ sent }: Journey): boolean => sent.at >= since;
     const asked = m.journeys(candidate, voter, ['MsgVote', 'MsgPreVote']).findLast(during);
-    const answered = m.journeys(voter, candidate, ['MsgVoteResp', 'MsgPreVoteResp']).findLast(during);
+    const answered = m
+      .journeys(voter, candidate, ['MsgVoteResp', 'MsgPreVoteResp'])
+      .findLast(during);
     if (answered?.end?.event.type === 'message-delivered' && answered.end.at < m.at) return false;
     if (reason === 'not-asked') return asked === undefined;
     if (reason === 'on-the-way') return asked !== undefined && asked.end === undefined;
     if (reason === 'lost' || reason === 'missed')
       return [asked, answered].some(
-        (way) => way?.end?.event.type === 'message-lost' && (way.end.event.reason === 'dead') === (reason === 'missed'),
+        (way) =>
+          way?.end?.event.type === 'message-lost' &&
+          (way.end.event.reason === 'dead') === (reason === 'missed'),
       );
     if (reason === 'cut') return m.isCut(voter, candidate) || m.isCut(candidate, voter);
     return isSilent(m, voter, candidate, reason);
   },
   majority: ({ have, needed, of }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'votes-counted' || told.event.granted !== have || told.event.message !== 'MsgVoteResp') return false;
-    return needed === majority(of) && have >= needed && votersAt(m, told.actor, told.at).includes(of);
+    if (
+      told?.event.type !== 'votes-counted' ||
+      told.event.granted !== have ||
+      told.event.message !== 'MsgVoteResp'
+    )
+      return false;
+    return (
+      needed === majority(of) && have >= needed && votersAt(m, told.actor, told.at).includes(of)
+    );
   },
   'voted-for': ({ voter, votedFor, term }, m) => {
     const actor = m.actor(voter);
-    if (voter === votedFor) return m.core('became-candidate').some((told) => told.actor === actor && told.event.term === term);
+    if (voter === votedFor)
+      return m
+        .core('became-candidate')
+        .some((told) => told.actor === actor && told.event.term === term);
     return m
       .core('vote-cast')
       .some(
         (told) =>
-          told.actor === actor && told.event.message === 'MsgVote' && told.event.term === term && m.idName(told.event.peer) === votedFor,
+          told.actor === actor &&
+          told.event.message === 'MsgVote' &&
+          told.event.term === term &&
+          m.idName(told.event.peer) === votedFor,
       );
   },
   'compared-logs': ({ voter, own, candidate, theirs, behind }, m) => {
     // Who was thawed may append before and after it votes, all in one instant.
-    const appended = m.core('entries-appended').findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.told?.place ?? 0));
+    const appended = m
+      .core('entries-appended')
+      .findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.told?.place ?? 0));
     const isOwn =
-      (appended?.at === m.at && appended.event.last === own.index && appended.event.term === own.term) ||
-      m.wasSlot(voter, ({ status }) => status?.lastIndex === own.index && status.lastTerm === own.term);
+      (appended?.at === m.at &&
+        appended.event.last === own.index &&
+        appended.event.term === own.term) ||
+      m.wasSlot(
+        voter,
+        ({ status }) => status?.lastIndex === own.index && status.lastTerm === own.term,
+      );
     const asked = m
       .journeys(candidate, voter, ['MsgVote', 'MsgPreVote'])
       .some(({ sent }) => sent.event.index === theirs.index && sent.event.logTerm === theirs.term);
@@ -140,15 +205,30 @@ export const ELECTION_CLAIMS: Claims<
   },
   'in-lease': ({ voter, leader, micros }, m) => {
     if (leader === voter) return m.wasSlot(voter, ({ status }) => status?.role === 'leader');
-    if (leader !== undefined && !m.wasSlot(voter, ({ status }) => status !== undefined && m.idName(status.lead) === leader)) return false;
+    if (
+      leader !== undefined &&
+      !m.wasSlot(voter, ({ status }) => status !== undefined && m.idName(status.lead) === leader)
+    )
+      return false;
     if (micros === undefined) return true;
-    const timeout = m.stills[0]?.slots.find(({ name }) => name === voter)?.config.electionMicros ?? 0;
-    return micros < timeout && m.heard(voter).some(({ at, event }) => at === m.at - micros && event.from === m.actor(leader ?? ''));
+    const timeout =
+      m.stills[0]?.slots.find(({ name }) => name === voter)?.config.electionMicros ?? 0;
+    return (
+      micros < timeout &&
+      m
+        .heard(voter)
+        .some(({ at, event }) => at === m.at - micros && event.from === m.actor(leader ?? ''))
+    );
   },
   'older-term': ({ from, own }, m) => {
     const delivered = m.told === undefined ? undefined : m.witness.get(m.told.cause);
-    const sent = delivered?.event.type === 'message-delivered' ? m.witness.get(delivered.event.sent) : undefined;
-    return sent?.event.type === 'message-sent' && sent.actor === m.actor(from) && sent.event.term < own;
+    const sent =
+      delivered?.event.type === 'message-delivered'
+        ? m.witness.get(delivered.event.sent)
+        : undefined;
+    return (
+      sent?.event.type === 'message-sent' && sent.actor === m.actor(from) && sent.event.term < own
+    );
   },
   'newer-term': ({ from, term, own }, m) => {
     const event = m.told?.event;
@@ -162,14 +242,23 @@ export const ELECTION_CLAIMS: Claims<
   },
   'quorum-check': ({ member, active, needed, of }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'quorum-not-active' || needed !== majority(of) || !votersAt(m, told.actor, told.at).includes(of)) return false;
+    if (
+      told?.event.type !== 'quorum-not-active' ||
+      needed !== majority(of) ||
+      !votersAt(m, told.actor, told.at).includes(of)
+    )
+      return false;
     return active.length + 1 < needed && !active.includes(member);
   },
   follows: ({ member, leader, term }, m) => {
     const { told } = m;
     const isHeard = upTo(m.heard(member), told?.at ?? m.at).some((heard) => {
       const sent = m.witness.get(heard.event.sent);
-      return sent?.event.type === 'message-sent' && sent.event.term === term && sent.actor === m.actor(leader);
+      return (
+        sent?.event.type === 'message-sent' &&
+        sent.event.term === term &&
+        sent.actor === m.actor(leader)
+      );
     });
     if (told === undefined) return isHeard;
     // An event that is named is the one at which it did so.
@@ -185,13 +274,20 @@ export const ELECTION_CLAIMS: Claims<
   'split-vote': ({ term, candidates }, m) =>
     candidates.length > 1 &&
     candidates.every((name) =>
-      m.wasSlot(name, ({ life, status }) => life === 'up' && status?.role === 'candidate' && status.term === term),
+      m.wasSlot(
+        name,
+        ({ life, status }) => life === 'up' && status?.role === 'candidate' && status.term === term,
+      ),
     ),
   'next-timeout': ({ member, micros }, m) =>
     m.was((still) => {
       const [first] = timersOf(still).toSorted((a, b) => a.fires - b.fires);
       const own = timersOf(still).find(({ name }) => name === member);
-      return own !== undefined && own.fires === first?.fires && Math.abs(Math.max(0, own.fires - m.at) - micros) <= 1;
+      return (
+        own !== undefined &&
+        own.fires === first?.fires &&
+        Math.abs(Math.max(0, own.fires - m.at) - micros) <= 1
+      );
     }),
 };
 
@@ -204,14 +300,21 @@ const isVoterOf = (m: Moment, member: string, other: number, at: number): boolea
 
 /** What a member's clock showed at an instant. */
 function clockOf(m: Moment, member: string, at: number): number {
-  const { since, base, rate } = m.witness.stills(at)[0]?.slots.find(({ name }) => name === member)?.clock ?? { since: 0, base: 0, rate: 1 };
+  const { since, base, rate } = m.witness.stills(at)[0]?.slots.find(({ name }) => name === member)
+    ?.clock ?? { since: 0, base: 0, rate: 1 };
   return base + (at - since) * rate;
 }
 
 /** When each voter's election timer fires, if it hears nothing: its next tick, and as many more as it has left. */
 function timersOf(still: Still): readonly { readonly name: string; readonly fires: number }[] {
   return still.slots.flatMap(({ name, life, status, clock, config }) => {
-    if (life !== 'up' || status === undefined || status.role === 'leader' || !status.voters.includes(status.id)) return [];
+    if (
+      life !== 'up' ||
+      status === undefined ||
+      status.role === 'leader' ||
+      !status.voters.includes(status.id)
+    )
+      return [];
     const more = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
     const shown = status.nextTickAt + more * config.heartbeatMicros;
     return [{ name, fires: clock.since + Math.ceil((shown - clock.base) / clock.rate) }];

@@ -8,7 +8,12 @@ import type { Told } from '#runtime/explain/testing/witness.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
 type Kind = FeedEvent['type'];
-type Check<K extends Kind> = (fact: Extract<FeedEvent, { readonly type: K }>, told: Told, m: Moment, item: FeedItem) => boolean;
+type Check<K extends Kind> = (
+  fact: Extract<FeedEvent, { readonly type: K }>,
+  told: Told,
+  m: Moment,
+  item: FeedItem,
+) => boolean;
 
 /** One that says no more than that its event came. */
 const came =
@@ -24,13 +29,18 @@ const wasThen = (m: Moment, told: Told, holds: Parameters<Moment['wasSlot']>[1])
   });
 
 const FEED: { readonly [K in Kind]: Check<K> } = {
-  'election-timeout': ({ ticks }, { event }) => event.type === 'election-started' && event.reason === 'timeout' && event.ticks === ticks,
+  'election-timeout': ({ ticks }, { event }) =>
+    event.type === 'election-started' && event.reason === 'timeout' && event.ticks === ticks,
   'became-follower': ({ lead }, told, m) => {
     if (told.event.type === 'leader-found') return m.idName(told.event.leader) === lead;
-    return told.event.type === 'became-follower' && (told.event.lead === 0n ? undefined : m.idName(told.event.lead)) === lead;
+    return (
+      told.event.type === 'became-follower' &&
+      (told.event.lead === 0n ? undefined : m.idName(told.event.lead)) === lead
+    );
   },
   'became-pre-candidate': came('became-pre-candidate'),
-  'became-candidate': (_fact, { event }, _m, item) => event.type === 'became-candidate' && event.term === item.term,
+  'became-candidate': (_fact, { event }, _m, item) =>
+    event.type === 'became-candidate' && event.term === item.term,
   'became-leader': ({ votes, voters }, told, m, item) =>
     told.event.type === 'became-leader' &&
     told.event.term === item.term &&
@@ -38,20 +48,44 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     wasThen(m, told, ({ status }) => status?.voters.length === voters),
   'stepped-down': ({ reason, byMember, newTerm }, told, m) => {
     const { event } = told;
-    if (event.type !== 'became-follower' || !wasThen(m, told, ({ status }) => status?.role === 'leader')) return false;
-    if (reason !== 'higher-term') return event.reason === (reason === 'removed' ? 'left-voters' : 'quorum-not-active');
-    return event.term === newTerm && (event.lead === 0n ? undefined : m.idName(event.lead)) === byMember;
+    if (
+      event.type !== 'became-follower' ||
+      !wasThen(m, told, ({ status }) => status?.role === 'leader')
+    )
+      return false;
+    if (reason !== 'higher-term')
+      return event.reason === (reason === 'removed' ? 'left-voters' : 'quorum-not-active');
+    return (
+      event.term === newTerm && (event.lead === 0n ? undefined : m.idName(event.lead)) === byMember
+    );
   },
   'vote-granted': ({ to, pre }, { event }, m) =>
-    event.type === 'vote-cast' && m.idName(event.peer) === to && pre === (event.message === 'MsgPreVote'),
+    event.type === 'vote-cast' &&
+    m.idName(event.peer) === to &&
+    pre === (event.message === 'MsgPreVote'),
   'vote-refused': ({ to, reason, votedFor, leader }, told, m) => {
     const { event } = told;
-    if ((event.type !== 'vote-rejected' && event.type !== 'vote-ignored-in-lease') || m.idName(event.peer) !== to) return false;
-    if (reason === 'already-voted') return wasThen(m, told, ({ status }) => status !== undefined && m.idName(status.vote) === votedFor);
-    return leader === undefined || wasThen(m, told, ({ status }) => status !== undefined && m.idName(status.lead) === leader);
+    if (
+      (event.type !== 'vote-rejected' && event.type !== 'vote-ignored-in-lease') ||
+      m.idName(event.peer) !== to
+    )
+      return false;
+    if (reason === 'already-voted')
+      return wasThen(
+        m,
+        told,
+        ({ status }) => status !== undefined && m.idName(status.vote) === votedFor,
+      );
+    return (
+      leader === undefined ||
+      wasThen(m, told, ({ status }) => status !== undefined && m.idName(status.lead) === leader)
+    );
   },
   appended: ({ index, count }, { event }) =>
-    event.type === 'entries-appended' && event.proposed && event.last === index && event.last - event.first + 1 === count,
+    event.type === 'entries-appended' &&
+    event.proposed &&
+    event.last === index &&
+    event.last - event.first + 1 === count,
   replicated: ({ index, count, to }, { event }, m) =>
     event.type === 'message-sent' &&
     event.index + event.entries === index &&
@@ -59,36 +93,59 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     to.includes(m.idName(event.to) ?? ''),
   acknowledged: ({ index, from }, { event }, m) => {
     const sent = event.type === 'message-delivered' ? m.witness.get(event.sent) : undefined;
-    return sent?.event.type === 'message-sent' && sent.event.index === index && !sent.event.reject && m.name(sent.actor) === from;
+    return (
+      sent?.event.type === 'message-sent' &&
+      sent.event.index === index &&
+      !sent.event.reject &&
+      m.name(sent.actor) === from
+    );
   },
   'append-refused': ({ index, from, missing }, { event, at }, m) => {
-    if (event.type !== 'append-rejection-received' || event.index !== index || m.idName(event.peer) !== from) return false;
+    if (
+      event.type !== 'append-rejection-received' ||
+      event.index !== index ||
+      m.idName(event.peer) !== from
+    )
+      return false;
     const refused = m.witness
       .core('append-rejected')
-      .findLast((told) => told.at <= at && m.name(told.actor) === from && told.event.index === index);
+      .findLast(
+        (told) => told.at <= at && m.name(told.actor) === from && told.event.index === index,
+      );
     return missing === undefined || missing === (refused?.event.ownTerm === 0);
   },
   truncated: ({ from, existingTerm, newTerm }, { event }) =>
-    event.type === 'conflict-found' && event.index === from && event.existingTerm === existingTerm && event.conflictingTerm === newTerm,
+    event.type === 'conflict-found' &&
+    event.index === from &&
+    event.existingTerm === existingTerm &&
+    event.conflictingTerm === newTerm,
   committed: ({ index, holders }, told, m) =>
     told.event.type === 'commit-advanced' &&
     told.event.index === index &&
     wasThen(m, told, ({ status }) => holders.length * 2 > (status?.voters.length ?? 0)),
   applied: ({ index }, { event }) => event.type === 'applied' && event.index === index,
   saved: came('save-completed'),
-  forwarded: ({ to }, { event }, m) => event.type === 'request-proposed' && event.forwarded && m.idName(event.to) === to,
-  request: ({ client }, { event }, m) => event.type === 'request-received' && m.name(event.client) === client,
+  forwarded: ({ to }, { event }, m) =>
+    event.type === 'request-proposed' && event.forwarded && m.idName(event.to) === to,
+  request: ({ client }, { event }, m) =>
+    event.type === 'request-received' && m.name(event.client) === client,
   answered: ({ client, ok, error }, { event }, m) =>
-    event.type === 'request-answered' && m.name(event.client) === client && ok === (event.code === 0) && error === event.message,
+    event.type === 'request-answered' &&
+    m.name(event.client) === client &&
+    ok === (event.code === 0) &&
+    error === event.message,
   'watch-created': came('watch-created'),
   'watch-fired': came('watch-delivered'),
-  'watch-cancelled': ({ reason }, { event }) => event.type === 'watch-cancelled' && event.reason === reason,
-  'snapshot-sent': ({ to, index }, { event }, m) => event.type === 'snapshot-sent' && m.idName(event.peer) === to && event.index === index,
+  'watch-cancelled': ({ reason }, { event }) =>
+    event.type === 'watch-cancelled' && event.reason === reason,
+  'snapshot-sent': ({ to, index }, { event }, m) =>
+    event.type === 'snapshot-sent' && m.idName(event.peer) === to && event.index === index,
   'snapshot-applied': came('snapshot-applied'),
   'log-compacted': came('log-compacted'),
   recovered: came('recovered'),
   started: came('member-started'),
-  killed: ({ powerLoss }, { event }) => event.type === 'member-killed' && event.powerLoss === powerLoss,
+  killed: ({ powerLoss }, { event }) =>
+    event.type === 'member-killed' && event.powerLoss === powerLoss,
   frozen: came('member-frozen'),
   thawed: came('member-thawed'),
   wiped: came('member-wiped'),
@@ -102,7 +159,8 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
   'client-changed': came('client-changed'),
   retried: came('call-retried'),
   partitioned: ({ sides }, { event }) =>
-    event.type === 'network-partitioned' && sides.map((side) => side.join(',')).join(' / ') === event.sides,
+    event.type === 'network-partitioned' &&
+    sides.map((side) => side.join(',')).join(' / ') === event.sides,
   healed: came('network-healed'),
   'link-changed': came('link-changed'),
   'message-lost': ({ from, to, reason }, { event }, m) =>

@@ -10,8 +10,12 @@ const majority = (of: number): number => Math.floor(of / 2) + 1;
 
 /** Whether the last message that carried an entry, or told that it was there, was lost. */
 function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): boolean {
-  const carried = m.sent(leader, voter, ['MsgApp']).findLast(({ event }) => event.index < index && index <= event.index + event.entries);
-  const told = m.sent(voter, leader, ['MsgAppResp']).findLast(({ event }) => !event.reject && event.index >= index);
+  const carried = m
+    .sent(leader, voter, ['MsgApp'])
+    .findLast(({ event }) => event.index < index && index <= event.index + event.entries);
+  const told = m
+    .sent(voter, leader, ['MsgAppResp'])
+    .findLast(({ event }) => !event.reject && event.index >= index);
   return [carried, told]
     .map((sent) => sent && m.endOf(sent)?.event)
     .some((end) => end?.type === 'message-lost' && (end.reason === 'dead') === missed);
@@ -20,14 +24,21 @@ function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): 
 /** The core hears of a flush late, if its term changed meanwhile. */
 function isFlushOf({ witness }: Moment, completed: Told, index: number): boolean {
   const submitted = witness.get(witness.get(completed.cause)?.cause ?? 0)?.event;
-  return submitted?.type === 'save-submitted' && submitted.sync && submitted.entries > 0 && submitted.lastIndex >= index;
+  return (
+    submitted?.type === 'save-submitted' &&
+    submitted.sync &&
+    submitted.entries > 0 &&
+    submitted.lastIndex >= index
+  );
 }
 
 /** Whether a member had an entry on its disk by an instant: it wrote it, read it, or got it with a snapshot. */
 function hadDurable(m: Moment, member: string, index: number): boolean {
   const actor = m.actor(member);
   return (
-    m.core('entries-durable').findLast((told) => told.actor === actor && told.event.index >= index) !== undefined ||
+    m
+      .core('entries-durable')
+      .findLast((told) => told.actor === actor && told.event.index >= index) !== undefined ||
     m.trace('save-completed').some((told) => told.actor === actor && isFlushOf(m, told, index)) ||
     m.trace('recovered').some((told) => told.actor === actor && told.event.lastIndex >= index) ||
     m.trace('snapshot-applied').some((told) => told.actor === actor && told.event.index >= index) ||
@@ -36,7 +47,10 @@ function hadDurable(m: Moment, member: string, index: number): boolean {
 }
 
 const MISSING: {
-  readonly [R in Extract<WhyFact, { readonly type: 'missing-ack' }>['reason']]: (m: Moment, fact: Missing) => Promise<boolean> | boolean;
+  readonly [R in Extract<WhyFact, { readonly type: 'missing-ack' }>['reason']]: (
+    m: Moment,
+    fact: Missing,
+  ) => Promise<boolean> | boolean;
 } = {
   dead: (m, { voter, leader }) => isSilent(m, voter, leader, 'dead'),
   crashed: (m, { voter, leader }) => isSilent(m, voter, leader, 'crashed'),
@@ -48,13 +62,18 @@ const MISSING: {
       (way) => way.findLast((sent) => m.endOf(sent) === undefined) !== undefined,
     ),
   saving: (m, { voter, index }) =>
-    m.wasSlot(voter, ({ status }) => status !== undefined && status.saving !== 0 && status.lastIndex >= index),
-  snapshot: async (m, { voter, leader }) => (await progressOf(m, leader, voter))?.state === 'snapshot',
+    m.wasSlot(
+      voter,
+      ({ status }) => status !== undefined && status.saving !== 0 && status.lastIndex >= index,
+    ),
+  snapshot: async (m, { voter, leader }) =>
+    (await progressOf(m, leader, voter))?.state === 'snapshot',
   behind: async (m, { voter, leader, index }) => {
     const progress = await progressOf(m, leader, voter);
     return progress !== undefined && (progress.next <= index || progress.state === 'probe');
   },
-  unanswered: async (m, { voter, leader, index }) => ((await progressOf(m, leader, voter))?.next ?? 0) > index,
+  unanswered: async (m, { voter, leader, index }) =>
+    ((await progressOf(m, leader, voter))?.next ?? 0) > index,
   lost: (m, fact) => isLost(m, fact, false),
   missed: (m, fact) => isLost(m, fact, true),
 };
@@ -90,16 +109,26 @@ export const LOG_CLAIMS: Claims<
     const end = m.at + micros;
     const disturbed = m.witness.trace('command').some(({ at }) => at > m.at && at <= end + 1000);
     if (disturbed || end > m.witness.until - 1000) return true;
-    const fell = m.witness.core('became-follower').find(({ actor, at }) => actor === m.actor(member) && at > m.at);
+    const fell = m.witness
+      .core('became-follower')
+      .find(({ actor, at }) => actor === m.actor(member) && at > m.at);
     return fell !== undefined && Math.abs(fell.at - end) <= 1000;
   },
   claims: ({ member, hears, term }, m) =>
     m.wasSlot(member, ({ status, life }, still) => {
       const others = still.slots.filter(
-        ({ name, status: other }) => name !== member && other !== undefined && status?.voters.includes(other.id),
+        ({ name, status: other }) =>
+          name !== member && other !== undefined && status?.voters.includes(other.id),
       );
-      const near = others.filter(({ name }) => m.inTouch(still, name, member)).map(({ name }) => name);
-      return life === 'up' && status?.role === 'leader' && status.term === term && near.sort().join() === [...hears].sort().join();
+      const near = others
+        .filter(({ name }) => m.inTouch(still, name, member))
+        .map(({ name }) => name);
+      return (
+        life === 'up' &&
+        status?.role === 'leader' &&
+        status.term === term &&
+        near.sort().join() === [...hears].sort().join()
+      );
     }),
   holders: ({ index, holders, needed, of }, m) =>
     needed === majority(of) &&
@@ -107,38 +136,66 @@ export const LOG_CLAIMS: Claims<
     holders.every((name) => hadDurable(m, name, index)),
   'missing-ack': async (fact, m) => {
     const { leader, voter, match, index } = fact;
-    if (!m.wasSlot(leader, ({ status, life }) => life === 'up' && status?.role === 'leader')) return false;
-    const known = leader === voter ? (await m.raft(leader))?.stable : (await progressOf(m, leader, voter))?.match;
+    if (!m.wasSlot(leader, ({ status, life }) => life === 'up' && status?.role === 'leader'))
+      return false;
+    const known =
+      leader === voter
+        ? (await m.raft(leader))?.stable
+        : (await progressOf(m, leader, voter))?.match;
     return known === match && match < index && (await MISSING[fact.reason](m, fact));
   },
   'own-term-rule': ({ index, entryTerm, leaderTerm }, m) =>
     entryTerm < leaderTerm &&
-    m.was((still) => still.slots.some(({ status }) => status?.role === 'leader' && status.term === leaderTerm && status.commit < index)),
+    m.was((still) =>
+      still.slots.some(
+        ({ status }) =>
+          status?.role === 'leader' && status.term === leaderTerm && status.commit < index,
+      ),
+    ),
   'covered-by-own-term': ({ index, term }, m) =>
-    m.core('entries-appended').some(({ event }) => event.first <= index && index <= event.last && event.term === term),
+    m
+      .core('entries-appended')
+      .some(({ event }) => event.first <= index && index <= event.last && event.term === term),
   'other-leader': ({ leader, term }, m) => leads(m, leader, term),
   'leads-elsewhere': ({ leader, term }, m) => leads(m, leader, term),
   'will-be-replaced': async ({ leader, index, ownTerm, theirTerm }, m) => {
     // What a leader has compacted was applied.
-    const compacted = m.trace('applied').find(({ event }) => event.index === index && event.term === theirTerm)?.event.term;
-    if (theirTerm === ownTerm || ((await m.termAt(leader, index)) ?? compacted) !== theirTerm) return false;
-    return theirTerm !== undefined || m.wasSlot(leader, ({ status }) => (status?.lastIndex ?? 0) < index);
+    const compacted = m
+      .trace('applied')
+      .find(({ event }) => event.index === index && event.term === theirTerm)?.event.term;
+    if (theirTerm === ownTerm || ((await m.termAt(leader, index)) ?? compacted) !== theirTerm)
+      return false;
+    return (
+      theirTerm !== undefined || m.wasSlot(leader, ({ status }) => (status?.lastIndex ?? 0) < index)
+    );
   },
   'not-told': ({ member, leader, commit }, m) =>
     m.was((still) => {
-      const [own, theirs] = [member, leader].map((name) => still.slots.find((slot) => slot.name === name)?.status);
+      const [own, theirs] = [member, leader].map(
+        (name) => still.slots.find((slot) => slot.name === name)?.status,
+      );
       return theirs?.commit === commit && (own?.commit ?? 0) < commit;
     }),
   'not-applied': ({ member, index, applied }, m) =>
     applied < index && m.wasSlot(member, ({ status }) => (status?.applied ?? 0) === applied),
   'log-mismatch': ({ follower, leader, index, leaderTerm, ownTerm }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'append-rejected' || told.actor !== m.actor(follower) || m.idName(told.event.peer) !== leader) return false;
+    if (
+      told?.event.type !== 'append-rejected' ||
+      told.actor !== m.actor(follower) ||
+      m.idName(told.event.peer) !== leader
+    )
+      return false;
     const lacks = m.witness.stills(told.at).some((still) => {
       const status = still.slots.find(({ name }) => name === follower)?.status;
       return (status?.lastIndex ?? 0) < index || index < (status?.firstIndex ?? 0);
     });
-    return told.event.index === index && told.event.logTerm === leaderTerm && leaderTerm !== ownTerm && (ownTerm !== 0 || lacks);
+    return (
+      told.event.index === index &&
+      told.event.logTerm === leaderTerm &&
+      leaderTerm !== ownTerm &&
+      (ownTerm !== 0 || lacks)
+    );
   },
   'backs-up': ({ leader, follower, to }, m) => {
     const { told } = m;
@@ -148,7 +205,10 @@ export const LOG_CLAIMS: Claims<
       .filter(({ place, event }) => place > told.place && m.idName(event.to) === follower);
     // Appends that were made before the refusal was read leave together with the new one.
     const first = Math.min(...later.map(({ at }) => at));
-    return later.length === 0 || later.some(({ at, event }) => at === first && event.message === 'MsgApp' && event.index <= to);
+    return (
+      later.length === 0 ||
+      later.some(({ at, event }) => at === first && event.message === 'MsgApp' && event.index <= to)
+    );
   },
   conflict: ({ member, index, ownTerm, newTerm }, m) => {
     const event = m.told?.event;
@@ -164,14 +224,23 @@ export const LOG_CLAIMS: Claims<
     const event = m.told?.event;
     return (
       event?.type === 'conflict-found' &&
-      m.trace('applied').every((told) => told.event.index !== index || told.event.term !== event.existingTerm)
+      m
+        .trace('applied')
+        .every((told) => told.event.index !== index || told.event.term !== event.existingTerm)
     );
   },
   'told-commit': ({ member, leader, index }, m) => {
     const { told } = m;
     const delivered = told === undefined ? undefined : m.witness.get(told.cause);
-    if (told?.event.type !== 'commit-advanced' || told.actor !== m.actor(member) || told.event.index !== index) return false;
-    return delivered?.event.type === 'message-delivered' && delivered.event.from === m.actor(leader);
+    if (
+      told?.event.type !== 'commit-advanced' ||
+      told.actor !== m.actor(member) ||
+      told.event.index !== index
+    )
+      return false;
+    return (
+      delivered?.event.type === 'message-delivered' && delivered.event.from === m.actor(leader)
+    );
   },
   'needs-snapshot': ({ member, next, first }, m) => {
     const event = m.told?.event;
@@ -188,9 +257,16 @@ export const LOG_CLAIMS: Claims<
       .filter(({ life, status }) => life === 'up' && status?.role === 'leader')
       .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
     if (leader === undefined) return false;
-    return by === last - match && leader.status?.lastIndex === last && (await progressOf(m, leader.name, member))?.match === match;
+    return (
+      by === last - match &&
+      leader.status?.lastIndex === last &&
+      (await progressOf(m, leader.name, member))?.match === match
+    );
   },
 };
 
 const leads = (m: Moment, leader: string, term: number): boolean =>
-  m.wasSlot(leader, ({ life, status }) => life === 'up' && status?.role === 'leader' && status.term === term);
+  m.wasSlot(
+    leader,
+    ({ life, status }) => life === 'up' && status?.role === 'leader' && status.term === term,
+  );

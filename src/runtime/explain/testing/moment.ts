@@ -92,11 +92,21 @@ export class Moment {
   }
 
   /** Messages between two members, in order. */
-  sent(from: string, to: string, messages: readonly string[]): readonly TraceTold<'message-sent'>[] {
+  sent(
+    from: string,
+    to: string,
+    messages: readonly string[],
+  ): readonly TraceTold<'message-sent'>[] {
     const sender = this.actor(from);
-    const ids: readonly bigint[] = this.stills.flatMap((still) => simMemberOf(still, to)?.status?.id ?? []);
+    const ids: readonly bigint[] = this.stills.flatMap(
+      (still) => simMemberOf(still, to)?.status?.id ?? [],
+    );
     return messages
-      .flatMap((message) => upTo(this.witness.sentBy(sender, message), this.at).filter(({ event }) => ids.includes(event.to)))
+      .flatMap((message) =>
+        upTo(this.witness.sentBy(sender, message), this.at).filter(({ event }) =>
+          ids.includes(event.to),
+        ),
+      )
       .sort((a, b) => a.place - b.place);
   }
 
@@ -109,7 +119,10 @@ export class Moment {
   endOf(sent: Told): Told | undefined {
     const ends = this.witness
       .effectsOf(sent.id)
-      .filter(({ event, at }) => at <= this.at && (event.type === 'message-delivered' || event.type === 'message-lost'));
+      .filter(
+        ({ event, at }) =>
+          at <= this.at && (event.type === 'message-delivered' || event.type === 'message-lost'),
+      );
     return ends.find(({ event }) => event.type === 'message-delivered') ?? ends[0];
   }
 
@@ -123,7 +136,9 @@ export class Moment {
 
   /** Term of an entry in the log of a member; undefined if it has none there. */
   async termAt(name: string, index: number): Promise<number | undefined> {
-    const log = (await this.ask(name, { type: 'log', from: index, to: index })) as unknown as LogAnswer | undefined; // as above
+    const log = (await this.ask(name, { type: 'log', from: index, to: index })) as unknown as
+      | LogAnswer
+      | undefined; // as above
     return log?.cells.find((cell) => cell.index === index)?.term;
   }
 }

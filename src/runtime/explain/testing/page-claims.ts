@@ -11,13 +11,20 @@ const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
   (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
 
 /** Of a band: who leads is leading, and who led was. */
-function isTrueBand({ term, leader, leaderTo }: Extract<TimelineItem, { readonly type: 'term' }>, m: Moment): boolean {
+function isTrueBand(
+  { term, leader, leaderTo }: Extract<TimelineItem, { readonly type: 'term' }>,
+  m: Moment,
+): boolean {
   if (leader === undefined) return true;
   // One may win and die at a crash point in one instant.
-  const won = m.core('became-leader').find(({ actor, event }) => actor === m.actor(leader) && event.term === term);
+  const won = m
+    .core('became-leader')
+    .find(({ actor, event }) => actor === m.actor(leader) && event.term === term);
   if (won !== undefined && won.at === leaderTo) return true;
   const stills = leaderTo === undefined ? m.stills : m.witness.stills(leaderTo);
-  return stills.some((still) => still.slots.some((slot) => slot.name === leader && leads(slot, term)));
+  return stills.some((still) =>
+    still.slots.some((slot) => slot.name === leader && leads(slot, term)),
+  );
 }
 
 /** Whether some member could have a majority if `running` did run: itself, and whom it can hear and be heard by. */
@@ -26,7 +33,10 @@ function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
     a === b || (!isCut(still, a.actor, b.actor) && !isCut(still, b.actor, a.actor));
   return running.some((slot) => {
     const voters = slot.status?.voters ?? [];
-    const near = running.filter((other) => other.status !== undefined && voters.includes(other.status.id) && opens(slot, other));
+    const near = running.filter(
+      (other) =>
+        other.status !== undefined && voters.includes(other.status.id) && opens(slot, other),
+    );
     return near.length * 2 > voters.length && near.includes(slot);
   });
 }
@@ -53,19 +63,33 @@ function isTrueHeadline(headline: Headline, m: Moment): boolean {
         return up.every(({ status }) => status?.role !== 'leader');
       case 'leader': {
         const { leader, term, commit, stale } = headline;
-        const isLeader = up.some((slot) => slot.name === leader && leads(slot, term) && slot.status?.commit === commit);
+        const isLeader = up.some(
+          (slot) => slot.name === leader && leads(slot, term) && slot.status?.commit === commit,
+        );
         return (
-          isLeader && stale.every((name) => name !== leader && up.some((slot) => slot.name === name && slot.status?.role === 'leader'))
+          isLeader &&
+          stale.every(
+            (name) =>
+              name !== leader &&
+              up.some((slot) => slot.name === name && slot.status?.role === 'leader'),
+          )
         );
       }
       case 'no-leader': {
         const { electing, quorumPossible, rescue, remedy } = headline;
         const saved = still.slots.filter((slot) => up.includes(slot) || rescue.includes(slot.name));
-        const asks = electing.every((name) => up.some((slot) => slot.name === name && /candidate/.test(slot.status?.role ?? '')));
+        const asks = electing.every((name) =>
+          up.some((slot) => slot.name === name && /candidate/.test(slot.status?.role ?? '')),
+        );
         // Who has yet to read its configuration cannot be counted.
         const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
         const isTold = quorumPossible ? !isKnown || canMeet(still, up) : !canMeet(still, up);
-        return asks && isTold && (rescue.length === 0 || canMeet(still, saved)) && (remedy === undefined || helps(remedy, still));
+        return (
+          asks &&
+          isTold &&
+          (rescue.length === 0 || canMeet(still, saved)) &&
+          (remedy === undefined || helps(remedy, still))
+        );
       }
     }
   });
@@ -91,7 +115,9 @@ export function pageLies(run: LiveRun, m: Moment): readonly string[] {
   const headline = headlineIn(run);
   const bands = run.tape.items.filter((item) => item.type === 'term');
   return [
-    ...bands.filter((band) => !isTrueBand(band, m)).map((band) => `tape at ${m.at}: ${JSON.stringify(band)}`),
+    ...bands
+      .filter((band) => !isTrueBand(band, m))
+      .map((band) => `tape at ${m.at}: ${JSON.stringify(band)}`),
     ...(isTrueHeadline(headline, m) ? [] : [`headline at ${m.at}: ${JSON.stringify(headline)}`]),
   ];
 }

@@ -1,13 +1,25 @@
 /** What can be asked at an instant of a run, and whether each question is itself true. */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { KeysAnswer, LeasesAnswer, LogAnswer, WatchersAnswer } from '#etcd/server/contract/inspection.ts';
+import type {
+  KeysAnswer,
+  LeasesAnswer,
+  LogAnswer,
+  WatchersAnswer,
+} from '#etcd/server/contract/inspection.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { Prng } from '#base/prng.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { ExplainContext } from '#runtime/explain/context.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
-import { countUpTo, isCut, simMemberOf, upTo, type Told, type Witness } from '#runtime/explain/testing/witness.ts';
+import {
+  countUpTo,
+  isCut,
+  simMemberOf,
+  upTo,
+  type Told,
+  type Witness,
+} from '#runtime/explain/testing/witness.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
@@ -47,14 +59,21 @@ export async function selectionsAt(
 ): Promise<readonly (Selection | undefined)[]> {
   const { slots, clients } = shown.sim.core;
   const isKept = (): boolean => random.nextFloat() < share;
-  const some = <T>(list: readonly T[], count: number, end = list.length): readonly T[] => draw(random, list, count, end).filter(isKept);
-  const past = <T extends { readonly at: number }>(list: readonly T[], count: number): readonly T[] =>
-    some(list, count, countUpTo(list, now));
+  const some = <T>(list: readonly T[], count: number, end = list.length): readonly T[] =>
+    draw(random, list, count, end).filter(isKept);
+  const past = <T extends { readonly at: number }>(
+    list: readonly T[],
+    count: number,
+  ): readonly T[] => some(list, count, countUpTo(list, now));
   const eventOf = ({ id, at }: Pick<Told, 'id' | 'at'>): Selection => ({ type: 'event', id, at });
   const links = some(slots, 3).flatMap(({ name: from }) =>
-    draw(random, slots, 1).flatMap(({ name: to }): readonly Selection[] => (from === to ? [] : [{ type: 'link', from, to }])),
+    draw(random, slots, 1).flatMap(({ name: to }): readonly Selection[] =>
+      from === to ? [] : [{ type: 'link', from, to }],
+    ),
   );
-  const stored = (await Promise.all(some(slots, 2).map((slot) => storedIn(shown, slot, random)))).flat();
+  const stored = (
+    await Promise.all(some(slots, 2).map((slot) => storedIn(shown, slot, random)))
+  ).flat();
   return [
     undefined,
     ...slots.filter(isKept).map(({ name }): Selection => ({ type: 'member', name })),
@@ -70,30 +89,63 @@ export async function selectionsAt(
     ...past(witness.trace('message-sent'), 5).map(({ id }): Selection => ({ type: 'message', id })),
     ...past(witness.trace('message-lost'), 2).map(eventOf),
     ...past(witness.trace('call-opened'), 5).map(({ id }): Selection => ({ type: 'request', id })),
-    ...[...past(witness.trace('call-opened'), 1), ...past(witness.trace('request-answered'), 1)].map(({ id }): Selection => ({
+    ...[
+      ...past(witness.trace('call-opened'), 1),
+      ...past(witness.trace('request-answered'), 1),
+    ].map(({ id }): Selection => ({
       type: 'message',
       id,
     })),
     ...some([...clients.values()], 1).map(({ name }): Selection => ({ type: 'client', name })),
-    ...past(witness.core('became-candidate'), 2).map(({ event }): Selection => ({ type: 'term', term: event.term })),
+    ...past(witness.core('became-candidate'), 2).map(({ event }): Selection => ({
+      type: 'term',
+      term: event.term,
+    })),
   ];
 }
 
 /** Entries, a key, a lease and a watch of a member. */
-async function storedIn(shown: ReadableRun, { name: member, actor, status }: SimMember, random: Prng): Promise<readonly Selection[]> {
+async function storedIn(
+  shown: ReadableRun,
+  { name: member, actor, status }: SimMember,
+  random: Prng,
+): Promise<readonly Selection[]> {
   const last = status?.lastIndex ?? 0;
   // What is asked for is what is answered.
-  const ask = async <T>(question: InspectQuery): Promise<T | undefined> => (await shown.ask(actor, question)) as unknown as T | undefined; // see above
+  const ask = async <T>(question: InspectQuery): Promise<T | undefined> =>
+    (await shown.ask(actor, question)) as unknown as T | undefined; // see above
   const all = new Uint8Array([0]);
   const log = await ask<LogAnswer>({ type: 'log', from: Math.max(1, last - 30), to: last });
-  const keys = await ask<KeysAnswer>({ type: 'keys', key: all, rangeEnd: all, revision: 0, limit: 20 });
+  const keys = await ask<KeysAnswer>({
+    type: 'keys',
+    key: all,
+    rangeEnd: all,
+    revision: 0,
+    limit: 20,
+  });
   const leases = await ask<LeasesAnswer>({ type: 'leases' });
   const watchers = await ask<WatchersAnswer>({ type: 'watchers' });
   return [
-    ...draw(random, log?.cells ?? [], 3).map(({ index, term }): Selection => ({ type: 'entry', member, index, term })),
-    ...draw(random, log?.cells.slice(-1) ?? [], 1).map(({ index, term }): Selection => ({ type: 'entry', member, index, term })),
-    ...draw(random, keys?.keys ?? [], 1).map(({ key }): Selection => ({ type: 'key', key: fromUtf8(key) })),
-    ...draw(random, leases?.leases ?? [], 1).map(({ id }): Selection => ({ type: 'lease', id: id.toString(16) })),
+    ...draw(random, log?.cells ?? [], 3).map(({ index, term }): Selection => ({
+      type: 'entry',
+      member,
+      index,
+      term,
+    })),
+    ...draw(random, log?.cells.slice(-1) ?? [], 1).map(({ index, term }): Selection => ({
+      type: 'entry',
+      member,
+      index,
+      term,
+    })),
+    ...draw(random, keys?.keys ?? [], 1).map(({ key }): Selection => ({
+      type: 'key',
+      key: fromUtf8(key),
+    })),
+    ...draw(random, leases?.leases ?? [], 1).map(({ id }): Selection => ({
+      type: 'lease',
+      id: id.toString(16),
+    })),
     // One that nobody granted.
     ...(random.nextBelow(8) === 0 ? [{ type: 'lease', id: 'abc' } as const] : []),
     ...draw(random, watchers?.watchers ?? [], 1).map(({ client, call, watch }): Selection => ({
@@ -107,8 +159,15 @@ async function storedIn(shown: ReadableRun, { name: member, actor, status }: Sim
 }
 
 /** Whether what is selected, or what led to it, came no later than the oldest that is in memory (virtual µs). */
-export function isForgotten(selection: Selection | undefined, witness: Witness, since: number): boolean {
-  const told = selection !== undefined && 'id' in selection && selection.type !== 'lease' ? witness.get(selection.id) : undefined;
+export function isForgotten(
+  selection: Selection | undefined,
+  witness: Witness,
+  since: number,
+): boolean {
+  const told =
+    selection !== undefined && 'id' in selection && selection.type !== 'lease'
+      ? witness.get(selection.id)
+      : undefined;
   return told !== undefined && since > 0 && (witness.get(told.cause) ?? told).at <= since;
 }
 
@@ -117,9 +176,15 @@ export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
   switch (question.type) {
     case 'no-leader':
     case 'booting':
-      return m.was((still) => still.slots.every(({ life, status }) => life !== 'up' || status?.role !== 'leader'));
+      return m.was((still) =>
+        still.slots.every(({ life, status }) => life !== 'up' || status?.role !== 'leader'),
+      );
     case 'leads':
-      return m.wasSlot(question.leader, ({ life, status }) => life === 'up' && status?.role === 'leader' && status.term === question.term);
+      return m.wasSlot(
+        question.leader,
+        ({ life, status }) =>
+          life === 'up' && status?.role === 'leader' && status.term === question.term,
+      );
     case 'member':
       return m.wasSlot(question.member, (slot, still) => {
         const { life, status } = slot;
@@ -129,21 +194,33 @@ export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
         if (state === 'leader' || state === 'stale-leader') {
           const near = still.slots.filter(
             ({ name, status: other }) =>
-              other !== undefined && status?.voters.includes(other.id) && (name === slot.name || m.inTouch(still, name, slot.name)),
+              other !== undefined &&
+              status?.voters.includes(other.id) &&
+              (name === slot.name || m.inTouch(still, name, slot.name)),
           );
-          return status?.role === 'leader' && near.length * 2 > status.voters.length === (state === 'leader');
+          return (
+            status?.role === 'leader' &&
+            near.length * 2 > status.voters.length === (state === 'leader')
+          );
         }
         if (state === 'leaderless') return (status?.lead ?? 0n) === 0n;
         return (status?.role ?? 'follower') === (state === 'behind' ? 'follower' : state);
       });
     case 'entry': {
       const { member, index, state } = question;
-      return m.wasSlot(member, ({ status }) => (status?.commit ?? 0) >= index === (state === 'committed'));
+      return m.wasSlot(
+        member,
+        ({ status }) => (status?.commit ?? 0) >= index === (state === 'committed'),
+      );
     }
     case 'link':
       return m.was(
         (still) =>
-          isCut(still, simMemberOf(still, question.from)?.actor ?? 0, simMemberOf(still, question.to)?.actor ?? 0) ===
+          isCut(
+            still,
+            simMemberOf(still, question.from)?.actor ?? 0,
+            simMemberOf(still, question.to)?.actor ?? 0,
+          ) ===
           (question.state === 'cut'),
       );
     default:

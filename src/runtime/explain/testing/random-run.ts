@@ -26,7 +26,10 @@ export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRu
   const rest = [1, 4, 4][random.nextBelow(3)] ?? 1;
   const traffic = plan.traffic && { ...plan.traffic, pauseMs: plan.traffic.pauseMs * rest };
   const sink = { block: (bytes: Uint8Array): void => witness.take(bytes) };
-  const { spec, endedAt } = runChaos({ ...plan, mix: { ...mix, pauseMs: mix.pauseMs * rest }, traffic, sink }, createEtcdHost());
+  const { spec, endedAt } = runChaos(
+    { ...plan, mix: { ...mix, pauseMs: mix.pauseMs * rest }, traffic, sink },
+    createEtcdHost(),
+  );
   const lab = new LiveRunFixture(spec.seed, spec.options, spec.commands);
   lab.onStep = (run) => witness.look(run.played, run.sim.core);
   return { lab, witness, endsAt: endedAt, verdicts: new Map() };

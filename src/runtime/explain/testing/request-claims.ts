@@ -39,31 +39,58 @@ export const REQUEST_CLAIMS: Claims<
 > = {
   'endpoint-silent': ({ member, reason }, m) => isSilent(m, member, '', reason),
   'held-by-network': ({ client, member }, m) => m.isCut(client, member) || m.isCut(member, client),
-  'waits-for-leader': ({ member }, m) => m.wasSlot(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
+  'waits-for-leader': ({ member }, m) =>
+    m.wasSlot(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
   'not-serving': async ({ member, waitsFor, held }, m) => {
     const raft = await m.raft(member);
-    return raft !== undefined && !raft.serving && raft.held === held && (raft.lead === 0n) === (waitsFor === 'leader');
+    return (
+      raft !== undefined &&
+      !raft.serving &&
+      raft.held === held &&
+      (raft.lead === 0n) === (waitsFor === 'leader')
+    );
   },
   'forwarded-to': ({ member, leader, arrived }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'request-proposed' || !told.event.forwarded || told.actor !== m.actor(member)) return false;
-    const sent = m.journeys(member, leader, ['MsgProp']).filter((journey) => journey.sent.at === told.at);
+    if (
+      told?.event.type !== 'request-proposed' ||
+      !told.event.forwarded ||
+      told.actor !== m.actor(member)
+    )
+      return false;
+    const sent = m
+      .journeys(member, leader, ['MsgProp'])
+      .filter((journey) => journey.sent.at === told.at);
     return sent.some(({ end }) => (end?.event.type === 'message-delivered') === arrived);
   },
   'waits-for-read-index': ({ member, leader }, m) =>
     m.wasSlot(
       member,
-      ({ life, status }) => life === 'up' && status !== undefined && (status.lead === 0n ? undefined : m.idName(status.lead)) === leader,
+      ({ life, status }) =>
+        life === 'up' &&
+        status !== undefined &&
+        (status.lead === 0n ? undefined : m.idName(status.lead)) === leader,
     ),
   'waits-to-apply': ({ member, index, applied: count }, m) => applied(m, member, index, count),
   'answer-on-the-way': ({ member, client }, m) => {
     const { told } = m;
-    if (told?.event.type !== 'request-answered' || told.actor !== m.actor(member) || told.event.client !== m.actor(client)) return false;
-    return m.witness.effectsOf(told.id).every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
+    if (
+      told?.event.type !== 'request-answered' ||
+      told.actor !== m.actor(member) ||
+      told.event.client !== m.actor(client)
+    )
+      return false;
+    return m.witness
+      .effectsOf(told.id)
+      .every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
   },
   streams: (_, m) => {
     const { told } = m;
-    if (told?.event.type !== 'call-opened' || !/Watch|KeepAlive|Snapshot|Observe/.test(told.event.method)) return false;
+    if (
+      told?.event.type !== 'call-opened' ||
+      !/Watch|KeepAlive|Snapshot|Observe/.test(told.event.method)
+    )
+      return false;
     const { call } = told.event;
     return ![...m.trace('call-cancelled'), ...m.trace('call-ended')].some(
       ({ actor, event, at }) => actor === told.actor && event.call === call && at < m.at,
@@ -72,21 +99,37 @@ export const REQUEST_CLAIMS: Claims<
   error: ({ text }, m) => {
     const event = m.told?.event;
     return (
-      (event !== undefined && 'message' in event && event.message === text) || (event?.type === 'call-failed' && event.reason === text)
+      (event !== undefined && 'message' in event && event.message === text) ||
+      (event?.type === 'call-failed' && event.reason === text)
     );
   },
-  deadline: ({ client }, m) => m.told?.event.type === 'call-cancelled' && m.told.actor === m.actor(client) && !wasSignalled(m, m.told),
-  'watch-from': ({ revision }, m) => m.told?.event.type === 'watch-created' && m.told.event.startRevision === revision,
-  compacted: ({ member, revision }, m) => m.wasSlot(member, ({ status }) => status?.compactRevision === revision),
+  deadline: ({ client }, m) =>
+    m.told?.event.type === 'call-cancelled' &&
+    m.told.actor === m.actor(client) &&
+    !wasSignalled(m, m.told),
+  'watch-from': ({ revision }, m) =>
+    m.told?.event.type === 'watch-created' && m.told.event.startRevision === revision,
+  compacted: ({ member, revision }, m) =>
+    m.wasSlot(member, ({ status }) => status?.compactRevision === revision),
   'closed-by-client': ({ client }, m) =>
     (m.told?.event.type === 'watch-cancelled' && m.told.event.client === m.actor(client)) ||
     (m.told?.event.type === 'call-cancelled' && m.told.actor === m.actor(client)),
-  'server-refused': ({ text }, m) => m.told?.event.type === 'watch-cancelled' && m.told.event.reason === text,
+  'server-refused': ({ text }, m) =>
+    m.told?.event.type === 'watch-cancelled' && m.told.event.reason === text,
   'key-state': async ({ key, value, revision, version, member }, m) => {
-    const question = { type: 'keys', key: utf8(key), rangeEnd: new Uint8Array(0), revision: 0, limit: 1 } as const;
-    const [found] = ((await m.ask(member, question)) as unknown as KeysAnswer | undefined)?.keys ?? []; // the member's own type
+    const question = {
+      type: 'keys',
+      key: utf8(key),
+      rangeEnd: new Uint8Array(0),
+      revision: 0,
+      limit: 1,
+    } as const;
+    const [found] =
+      ((await m.ask(member, question)) as unknown as KeysAnswer | undefined)?.keys ?? []; // the member's own type
     if (found === undefined) return value === undefined;
-    return fromUtf8(found.value) === value && found.modRevision === revision && found.version === version;
+    return (
+      fromUtf8(found.value) === value && found.modRevision === revision && found.version === version
+    );
   },
   'lease-state': async ({ lease, member, keys }, m) => {
     const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined; // as above
@@ -114,17 +157,25 @@ export const NETWORK_CLAIMS: Claims<
 > = {
   message: ({ from, to, state, micros, loss }, m) => {
     const { told } = m;
-    const isEnd = told !== undefined && /^(message-delivered|message-lost|call-delivered)$/.test(told.event.type);
+    const isEnd =
+      told !== undefined &&
+      /^(message-delivered|message-lost|call-delivered)$/.test(told.event.type);
     const sent = isEnd ? m.witness.get(told.cause) : told;
     if (sent === undefined || m.name(sent.actor) !== from) return false;
     const ends = m.witness
       .effectsOf(sent.id)
-      .filter(({ event, at }) => at <= m.at && /^(message-|call-)(delivered|lost)$/.test(event.type));
+      .filter(
+        ({ event, at }) => at <= m.at && /^(message-|call-)(delivered|lost)$/.test(event.type),
+      );
     if (state === 'travels') return to !== '' && ends.every(({ at }) => at === m.at);
     return ends.some(({ event, at }) => {
       if (at - sent.at !== micros) return false;
       if (event.type === 'message-lost')
-        return state === 'lost' && (event.to === 0 || m.name(event.to) === to) && (event.reason === loss || loss === 'dropped');
+        return (
+          state === 'lost' &&
+          (event.to === 0 || m.name(event.to) === to) &&
+          (event.reason === loss || loss === 'dropped')
+        );
       return state === 'arrived';
     });
   },
@@ -138,12 +189,17 @@ export const NETWORK_CLAIMS: Claims<
   split: ({ sides, needed }, m) =>
     sides.every((side) => side.length < needed) &&
     m.was((still) => {
-      const living = still.slots.filter(({ life, status }) => life === 'up' && status !== undefined);
+      const living = still.slots.filter(
+        ({ life, status }) => life === 'up' && status !== undefined,
+      );
       return living.every((slot) => {
-        const voters = living.filter(({ status }) => status !== undefined && slot.status?.voters.includes(status.id));
+        const voters = living.filter(
+          ({ status }) => status !== undefined && slot.status?.voters.includes(status.id),
+        );
         return (
           !sides.flat().includes(slot.name) ||
-          voters.filter(({ name }) => name === slot.name || m.inTouch(still, name, slot.name)).length < needed
+          voters.filter(({ name }) => name === slot.name || m.inTouch(still, name, slot.name))
+            .length < needed
         );
       });
     }),
@@ -152,28 +208,38 @@ export const NETWORK_CLAIMS: Claims<
     side.length < needed &&
     m.wasSlot(member, (slot, still) => {
       const voters = still.slots.filter(
-        ({ status, life }) => life === 'up' && status !== undefined && slot.status?.voters.includes(status.id),
+        ({ status, life }) =>
+          life === 'up' && status !== undefined && slot.status?.voters.includes(status.id),
       );
       const own = still.sides.find((each) => each.includes(slot.actor)) ?? [];
       return (
         slot.status?.voters.length === of &&
-        sorted(voters.filter(({ actor }) => own.includes(actor)).map(({ name }) => name)) === sorted(side)
+        sorted(voters.filter(({ actor }) => own.includes(actor)).map(({ name }) => name)) ===
+          sorted(side)
       );
     }),
   blocked: ({ from, to }, m) => m.isCut(from, to),
   'link-setting': ({ from, to, setting }, m) => {
     const event = m.told?.event;
-    return event?.type === 'link-changed' && event.setting === setting && m.name(event.from) === from && m.name(event.to) === to;
+    return (
+      event?.type === 'link-changed' &&
+      event.setting === setting &&
+      m.name(event.from) === from &&
+      m.name(event.to) === to
+    );
   },
-  'by-chance': ({ from, to }, m) => m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
+  'by-chance': ({ from, to }, m) =>
+    m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
   'dropped-by-visitor': (_fact, m) => m.told?.event.type === 'command',
   'inbox-full': ({ member }, m) => m.wasSlot(member, ({ life }) => life === 'frozen'),
   crash: ({ member, reason }, m) =>
-    m.wasSlot(member, ({ crash }) => crash === reason) || (m.told?.event.type === 'member-crashed' && m.told.event.reason === reason),
+    m.wasSlot(member, ({ crash }) => crash === reason) ||
+    (m.told?.event.type === 'member-crashed' && m.told.event.reason === reason),
   // It has its disk, which is sound, and is a member still.
   'restart-helps': ({ member }, m) =>
     m.wasSlot(
       member,
-      ({ disk, begun, ended }) => begun.length > 0 && !disk.isCorrupt && !disk.full && !disk.failFsync && ended !== 'removed',
+      ({ disk, begun, ended }) =>
+        begun.length > 0 && !disk.isCorrupt && !disk.full && !disk.failFsync && ended !== 'removed',
     ),
 };

@@ -11,7 +11,12 @@ import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import type { MemberLife, SimMember } from '#sim/state/sim-member.ts';
 import { isClient } from '#sim/state/links.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
-import { decodeTraceEvent, forEachRecord, type TraceEvent, type TraceKind } from '#etcd/trace/event.ts';
+import {
+  decodeTraceEvent,
+  forEachRecord,
+  type TraceEvent,
+  type TraceKind,
+} from '#etcd/trace/event.ts';
 
 /** An event of the world, a member, a client (`E` of the trace) or of a member's core (`E` of Raft). */
 export interface Told<E = TraceEvent | RaftEvent> {
@@ -26,7 +31,9 @@ export type TraceTold<K extends TraceKind> = Told<Extract<TraceEvent, { readonly
 export type CoreTold<K extends RaftEventType> = Told<Extract<RaftEvent, { readonly type: K }>>;
 
 /** A member after an instant. */
-export type SimMemberSnapshot = Readonly<Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>> & {
+export type SimMemberSnapshot = Readonly<
+  Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>
+> & {
   readonly life: MemberLife;
   readonly status: MemberStatus | undefined;
 };
@@ -66,7 +73,13 @@ export class Witness {
       const actor = eventActor(event.id);
       // Members have clocks of their own, which may be wrong; what they do comes after an event of the world.
       if (!isMember(actor)) this.#now = event.at;
-      const base = { id: event.id, cause: event.cause, at: this.#now, actor, place: this.#places++ };
+      const base = {
+        id: event.id,
+        cause: event.cause,
+        at: this.#now,
+        actor,
+        place: this.#places++,
+      };
       const raft = event.type === 'raft' ? decodeEvent(event.event) : undefined;
       const told: Told = { ...base, event: raft ?? event };
       this.#byId.set(told.id, told);
@@ -79,24 +92,48 @@ export class Witness {
   #noteMessage(told: Told): void {
     const { actor, event } = told;
     if (event.type === 'message-sent') push(this.#sent, `${actor}/${event.message}`, told);
-    if (event.type === 'message-delivered' || event.type === 'message-lost') push(this.#ended, `${event.from}>${event.to}`, told);
+    if (event.type === 'message-delivered' || event.type === 'message-lost')
+      push(this.#ended, `${event.from}>${event.to}`, told);
     if (event.type !== 'message-delivered') return;
     const sent = this.get(event.sent)?.event;
-    if (sent?.type === 'message-sent' && FROM_LEADER.has(sent.message)) push(this.#heard, event.to, told);
+    if (sent?.type === 'message-sent' && FROM_LEADER.has(sent.message))
+      push(this.#heard, event.to, told);
   }
 
   /** An instant was played. */
   look(at: number, core: SimState): void {
-    const ways = (holds: (link: ReturnType<SimState['links']['all']>[number]) => boolean): ReadonlySet<string> => {
+    const ways = (
+      holds: (link: ReturnType<SimState['links']['all']>[number]) => boolean,
+    ): ReadonlySet<string> => {
       const found = core.links.all().filter(holds);
       return found.length === 0 ? NO_WAYS : new Set(found.map(({ from, to }) => `${from}>${to}`));
     };
-    const slots = core.slots.map(({ actor, name, crash, ended, disk, begun, clock, config, life, status }) => {
-      this.#names.set(actor, name);
-      return { actor, name, crash, ended, disk, begun: begun.length === 0 ? [] : [...begun], clock, config, life, status };
+    const slots = core.slots.map(
+      ({ actor, name, crash, ended, disk, begun, clock, config, life, status }) => {
+        this.#names.set(actor, name);
+        return {
+          actor,
+          name,
+          crash,
+          ended,
+          disk,
+          begun: begun.length === 0 ? [] : [...begun],
+          clock,
+          config,
+          life,
+          status,
+        };
+      },
+    );
+    for (const actor of core.clients.keys())
+      if (!this.#names.has(actor)) this.#names.set(actor, actorName(core, actor));
+    this.#stills.push({
+      at,
+      slots,
+      sides: core.links.sides,
+      cut: ways(({ cut }) => cut),
+      lossy: ways(({ loss }) => loss > 0),
     });
-    for (const actor of core.clients.keys()) if (!this.#names.has(actor)) this.#names.set(actor, actorName(core, actor));
-    this.#stills.push({ at, slots, sides: core.links.sides, cut: ways(({ cut }) => cut), lossy: ways(({ loss }) => loss > 0) });
   }
 
   get(id: number): Told | undefined {
@@ -127,12 +164,15 @@ export class Witness {
 
   /** The messages of one type that an actor sent, in order. */
   sentBy(actor: number, message: string): readonly TraceTold<'message-sent'>[] {
-    return (this.#sent.get(`${actor}/${message}`) ?? []) as unknown as readonly TraceTold<'message-sent'>[]; // as above
+    return (this.#sent.get(`${actor}/${message}`) ??
+      []) as unknown as readonly TraceTold<'message-sent'>[]; // as above
   }
 
   /** Arrivals and losses on the way from one actor to another, in order. */
   endedOn(from: number, to: number): readonly TraceTold<'message-delivered' | 'message-lost'>[] {
-    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly TraceTold<'message-delivered' | 'message-lost'>[]; // as above
+    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly TraceTold<
+      'message-delivered' | 'message-lost'
+    >[]; // as above
   }
 
   /** What a leader sent and an actor got, in order. */
@@ -144,7 +184,11 @@ export class Witness {
   stills(at: number): readonly Still[] {
     const last = countUpTo(this.#stills, at) - 1;
     const [before, after] = [this.#stills[last - 1], this.#stills[last]];
-    return after === undefined ? [] : before === undefined || after.at < at ? [after] : [after, before];
+    return after === undefined
+      ? []
+      : before === undefined || after.at < at
+        ? [after]
+        : [after, before];
   }
 
   /** The end of the trace, which is known before the run is played for the questions. */
@@ -170,7 +214,10 @@ export function countUpTo(list: readonly { readonly at: number }[], at: number):
   return low;
 }
 
-export const upTo = <T extends { readonly at: number }>(list: readonly T[], at: number): readonly T[] => list.slice(0, countUpTo(list, at));
+export const upTo = <T extends { readonly at: number }>(
+  list: readonly T[],
+  at: number,
+): readonly T[] => list.slice(0, countUpTo(list, at));
 
 /** Whether nothing gets from one actor to another. */
 export function isCut({ cut, sides }: Still, from: number, to: number): boolean {
@@ -180,6 +227,7 @@ export function isCut({ cut, sides }: Still, from: number, to: number): boolean 
 }
 
 export const isMember = (actor: number): boolean => actor > 0 && !isClient(actor);
-export const simMemberOf = (still: Still, name: string): SimMemberSnapshot | undefined => still.slots.find((slot) => slot.name === name);
+export const simMemberOf = (still: Still, name: string): SimMemberSnapshot | undefined =>
+  still.slots.find((slot) => slot.name === name);
 export const nameOfId = (still: Still, id: NodeId | bigint): string | undefined =>
   still.slots.find(({ status }) => status?.id === id)?.name;

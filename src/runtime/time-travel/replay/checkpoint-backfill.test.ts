@@ -16,7 +16,10 @@ async function open(storage: FakeStorage): Promise<Tab> {
   const tab = new TestTab(storage, { readingMicros: 10 });
   const session = new Session(tab.environment);
   const told: string[] = [];
-  await session.boot({ fragment: '', scope: '' }, (update) => void told.push(...update.notices.map(({ type }) => type)));
+  await session.boot(
+    { fragment: '', scope: '' },
+    (update) => void told.push(...update.notices.map(({ type }) => type)),
+  );
   return { session, tab, told };
 }
 
@@ -31,7 +34,9 @@ beforeAll(async () => {
     run.keepCommands();
   });
   session.playback.pace = { type: 'fastest' };
-  expect(await tab.passUntil(() => (session.run?.played ?? 0) >= 40 * SECOND, 600 * SECOND)).toBe(true);
+  expect(await tab.passUntil(() => (session.run?.played ?? 0) >= 40 * SECOND, 600 * SECOND)).toBe(
+    true,
+  );
   await session.withRun((run) => {
     session.halt(run);
     return Promise.resolve();
@@ -51,7 +56,9 @@ describe('the past after a reload', () => {
     const { session, tab, told } = await reopened();
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);
-    expect(await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND)).toBe(true);
+    expect(
+      await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND),
+    ).toBe(true);
     // The replay that was begun first goes on to the stored checkpoint, and its last way there is held against that.
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
@@ -70,7 +77,9 @@ describe('the past after a reload', () => {
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(PAST_APART_MAX);
     await session.turn(() => travel.look(run, 2 * SECOND, travel.beginLook()));
     expect(travel.looking?.playhead).toBe(2 * SECOND);
-    expect(await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND)).toBe(true);
+    expect(
+      await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND),
+    ).toBe(true);
     expect(travel.past.times).toEqual(expect.arrayContaining(before));
     expect(travel.looking?.playhead).toBe(2 * SECOND);
   });

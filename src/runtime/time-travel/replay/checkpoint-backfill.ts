@@ -59,8 +59,17 @@ export class PastFiller {
       return isOver() || replay.isStale();
     };
     try {
-      for (let gap = this.#nextGap(past, this.#until); gap !== undefined; gap = this.#nextGap(past, this.#until)) {
-        const filled = await replayTo(gap - 1, { ...replay, known: undefined, isStale, pace: SPEED });
+      for (
+        let gap = this.#nextGap(past, this.#until);
+        gap !== undefined;
+        gap = this.#nextGap(past, this.#until)
+      ) {
+        const filled = await replayTo(gap - 1, {
+          ...replay,
+          known: undefined,
+          isStale,
+          pace: SPEED,
+        });
         if (isOver()) break;
         if (filled === undefined) return;
         this.#reached = gap;

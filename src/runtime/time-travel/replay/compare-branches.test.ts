@@ -1,7 +1,10 @@
 /** Branches compared: the first event at which they part, and what their members differ in. */
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
-import { compareBranches, type ComparedBranch } from '#runtime/time-travel/replay/compare-branches.ts';
+import {
+  compareBranches,
+  type ComparedBranch,
+} from '#runtime/time-travel/replay/compare-branches.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
@@ -23,9 +26,21 @@ const environment = {
 
 const put = (at: number, process: string, key: string, value: string): TimedCommand => ({
   at,
-  command: { type: 'start', process, client: 'you', argv: ['etcdctl', 'put', key, value], env: {}, stdin: undefined, columns: 0 },
+  command: {
+    type: 'start',
+    process,
+    client: 'you',
+    argv: ['etcdctl', 'put', key, value],
+    env: {},
+    stdin: undefined,
+    columns: 0,
+  },
 });
-const branch = (id: number, commands: readonly TimedCommand[], head = 8 * SECOND): ComparedBranch => ({
+const branch = (
+  id: number,
+  commands: readonly TimedCommand[],
+  head = 8 * SECOND,
+): ComparedBranch => ({
   id,
   commands,
   head,
@@ -42,14 +57,27 @@ describe('branches', () => {
       branch(2, [first, put(5 * SECOND, 'p/2', 'b', 'right'), put(6 * SECOND, 'p/3', 'c', 'only')]),
     );
     expect(found?.divergence).toEqual({
-      a: { at: 5 * SECOND, actor: 'world', kind: 'command', fields: [['line', 'etcdctl put b left']] },
-      b: { at: 5 * SECOND, actor: 'world', kind: 'command', fields: [['line', 'etcdctl put b right']] },
+      a: {
+        at: 5 * SECOND,
+        actor: 'world',
+        kind: 'command',
+        fields: [['line', 'etcdctl put b left']],
+      },
+      b: {
+        at: 5 * SECOND,
+        actor: 'world',
+        kind: 'command',
+        fields: [['line', 'etcdctl put b right']],
+      },
     });
     expect(found?.at).toBe(8 * SECOND);
     for (const { a, b, keys, entries } of found?.members ?? []) {
       expect(b?.revision).toBe((a?.revision ?? 0) + 1);
       expect(keys.map(({ name }) => name)).toEqual(['b', 'c']);
-      expect(keys[0]).toMatchObject({ a: expect.stringContaining('left') as string, b: expect.stringContaining('right') as string });
+      expect(keys[0]).toMatchObject({
+        a: expect.stringContaining('left') as string,
+        b: expect.stringContaining('right') as string,
+      });
       expect(keys[1]).toMatchObject({ a: undefined, b: expect.stringContaining('only') as string });
       expect(entries).toHaveLength(2);
     }
@@ -57,18 +85,29 @@ describe('branches', () => {
   });
 
   it('differ in what their members are', async () => {
-    const kill: TimedCommand = { at: 5 * SECOND, command: { type: 'kill', nodes: ['leader'], powerLoss: false } };
+    const kill: TimedCommand = {
+      at: 5 * SECOND,
+      command: { type: 'kill', nodes: ['leader'], powerLoss: false },
+    };
     const found = await compare(branch(1, []), branch(2, [kill]));
-    expect(found?.divergence?.b).toMatchObject({ kind: 'command', fields: [['line', 'play kill leader']] });
+    expect(found?.divergence?.b).toMatchObject({
+      kind: 'command',
+      fields: [['line', 'play kill leader']],
+    });
     expect(found?.divergence?.a).toMatchObject({ at: expect.any(Number) as number });
     expect(found?.members.filter(({ b }) => b?.alive === false)).toHaveLength(1);
     expect(found?.members.some(({ a, b }) => (b?.term ?? 0) > (a?.term ?? 0))).toBe(true);
   });
 
   it('are equal as far as both go if nothing was done otherwise', async () => {
-    const found = await compare(branch(1, [put(7 * SECOND, 'p/1', 'a', '1')]), branch(2, [], 6 * SECOND));
+    const found = await compare(
+      branch(1, [put(7 * SECOND, 'p/1', 'a', '1')]),
+      branch(2, [], 6 * SECOND),
+    );
     expect(found?.divergence).toBeUndefined();
     expect(found?.at).toBe(6 * SECOND);
-    expect(found?.members.every(({ entriesCount, keysCount }) => entriesCount === 0 && keysCount === 0)).toBe(true);
+    expect(
+      found?.members.every(({ entriesCount, keysCount }) => entriesCount === 0 && keysCount === 0),
+    ).toBe(true);
   });
 });

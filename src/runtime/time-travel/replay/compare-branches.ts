@@ -44,8 +44,13 @@ export async function compareBranches(
   const at = Math.min(a.head, b.head);
   const parts = partingOf(a.commands, b.commands);
   const common = Math.min(at, parts - 1);
-  const start = Math.max(-1, ...a.past.times.filter((time) => time <= common && b.past.times.includes(time)));
-  const [left, right] = [a, b].map((branch) => new Side(start, branch, { environment, spec, isStale }));
+  const start = Math.max(
+    -1,
+    ...a.past.times.filter((time) => time <= common && b.past.times.includes(time)),
+  );
+  const [left, right] = [a, b].map(
+    (branch) => new Side(start, branch, { environment, spec, isStale }),
+  );
   if (left === undefined || right === undefined) return undefined;
   let divergence = await firstDifference(left, right, at, environment);
   if (isStale() || !(await left.run.playTo(at)) || !(await right.run.playTo(at))) return undefined;
@@ -56,7 +61,10 @@ export async function compareBranches(
 /** Virtual µs of the first command that only one of them has, or that they have at another time. */
 function partingOf(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
   const isSame = (i: number): boolean =>
-    equalBytes(encodePlain(a[i] as unknown as Serializable), encodePlain(b[i] as unknown as Serializable)); // commands are plain data
+    equalBytes(
+      encodePlain(a[i] as unknown as Serializable),
+      encodePlain(b[i] as unknown as Serializable),
+    ); // commands are plain data
   let i = 0;
   while (i < a.length && i < b.length && isSame(i)) i++;
   return Math.min(a[i]?.at ?? Infinity, b[i]?.at ?? Infinity);
@@ -68,7 +76,11 @@ class Side {
   #records: Bytes[] = [];
   #next = 0;
 
-  constructor(start: number, branch: ComparedBranch, how: { environment: ReplayEnvironment; spec: RunSpec; isStale: () => boolean }) {
+  constructor(
+    start: number,
+    branch: ComparedBranch,
+    how: { environment: ReplayEnvironment; spec: RunSpec; isStale: () => boolean },
+  ) {
     const { environment, spec, isStale } = how;
     this.run = new HeadlessRun(start, {
       environment,
@@ -97,7 +109,8 @@ class Side {
 
   line(record: Bytes | undefined): ReturnType<typeof traceLine> | undefined {
     const { core } = this.run.sim;
-    const nameOf = (actor: number): string => core.slots[actor - 1]?.name ?? core.clients.get(actor)?.name ?? `${actor}`;
+    const nameOf = (actor: number): string =>
+      core.slots[actor - 1]?.name ?? core.clients.get(actor)?.name ?? `${actor}`;
     return record === undefined ? undefined : traceLine(record, nameOf);
   }
 }
@@ -107,14 +120,21 @@ type Divergence = BranchComparison['divergence'];
 /** Records compared between two looks at the clock. */
 const RECORDS_A_TURN = 5000;
 
-async function firstDifference(left: Side, right: Side, limit: number, environment: ReplayEnvironment): Promise<Divergence> {
+async function firstDifference(
+  left: Side,
+  right: Side,
+  limit: number,
+  environment: ReplayEnvironment,
+): Promise<Divergence> {
   for (let n = 1; ; n++) {
     const [a, b] = [left.peek(limit), right.peek(limit)];
     if (a === undefined && b === undefined) return undefined;
-    if (a === undefined || b === undefined || !equalBytes(a, b)) return { a: left.line(a), b: right.line(b) };
+    if (a === undefined || b === undefined || !equalBytes(a, b))
+      return { a: left.line(a), b: right.line(b) };
     left.take();
     right.take();
-    if (n % RECORDS_A_TURN === 0) await new Promise<void>((resolve) => environment.after(0, resolve));
+    if (n % RECORDS_A_TURN === 0)
+      await new Promise<void>((resolve) => environment.after(0, resolve));
   }
 }
 
@@ -145,18 +165,33 @@ function stateOf(run: HeadlessRun, actor: number): ComparedMember | undefined {
   const slot = run.sim.core.slots[actor - 1];
   if (slot?.status === undefined) return undefined;
   const { role, learner, term, commit, applied, lastIndex, revision } = slot.status;
-  return { alive: isRunning(slot), role: learner ? 'learner' : role, term, commit, applied, lastIndex, revision };
+  return {
+    alive: isRunning(slot),
+    role: learner ? 'learner' : role,
+    term,
+    commit,
+    applied,
+    lastIndex,
+    revision,
+  };
 }
 
 /** What is there by name, in order. A member that does not run says nothing. */
 type Named = ReadonlyMap<string, string>;
 
 function entriesOf(run: HeadlessRun, actor: number): Named {
-  const answer = run.ask(actor, { type: 'log', from: 0, to: Number.MAX_SAFE_INTEGER }) as unknown as LogAnswer | undefined; // what inspect.ts gives
-  return new Map(answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]));
+  const answer = run.ask(actor, {
+    type: 'log',
+    from: 0,
+    to: Number.MAX_SAFE_INTEGER,
+  }) as unknown as LogAnswer | undefined; // what inspect.ts gives
+  return new Map(
+    answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]),
+  );
 }
 
-const entryText = ({ kind, label }: Pick<LogAnswer['cells'][number], 'kind' | 'label'>): string => (label === '' ? kind : label);
+const entryText = ({ kind, label }: Pick<LogAnswer['cells'][number], 'kind' | 'label'>): string =>
+  label === '' ? kind : label;
 
 function keysOf(run: HeadlessRun, actor: number): Named {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };
@@ -164,7 +199,10 @@ function keysOf(run: HeadlessRun, actor: number): Named {
   return new Map(
     answer?.keys.map(({ key, value, modRevision, version, lease }) => {
       const leased = lease === 0n ? '' : `, lease ${BigInt.asUintN(64, lease).toString(16)}`;
-      return [textOf(key), `${JSON.stringify(textOf(value))} (mod revision ${modRevision}, version ${version}${leased})`];
+      return [
+        textOf(key),
+        `${JSON.stringify(textOf(value))} (mod revision ${modRevision}, version ${version}${leased})`,
+      ];
     }),
   );
 }
@@ -179,5 +217,7 @@ function differences(a: Named, b: Named): readonly Difference[] {
   const names = [...new Set([...a.keys(), ...b.keys()])];
   const isNumbers = names.every((name) => /^\d+$/.test(name));
   names.sort((x, y) => (isNumbers ? Number(x) - Number(y) : x < y ? -1 : x > y ? 1 : 0));
-  return names.flatMap((name) => (a.get(name) === b.get(name) ? [] : [{ name, a: a.get(name), b: b.get(name) }]));
+  return names.flatMap((name) =>
+    a.get(name) === b.get(name) ? [] : [{ name, a: a.get(name), b: b.get(name) }],
+  );
 }

@@ -52,7 +52,10 @@ export class HeadlessRun {
     };
     const base = past.nearest(at);
     this.begunAt = base?.at ?? -1;
-    this.sim = base === undefined ? Simulator.begin(simSetup) : restoreCheckpoint(simSetup, base.checkpoint, this.#host);
+    this.sim =
+      base === undefined
+        ? Simulator.begin(simSetup)
+        : restoreCheckpoint(simSetup, base.checkpoint, this.#host);
   }
 
   /** Time of the next instant, if one comes. */
@@ -91,7 +94,8 @@ export class HeadlessRun {
     for (;;) {
       const look = condition.look(this.sim);
       if (look.type === 'value') return look.holds;
-      for (const question of look.questions) condition.answer(question, this.ask(question.actor, question.inspection));
+      for (const question of look.questions)
+        condition.answer(question, this.ask(question.actor, question.inspection));
     }
   }
 

@@ -10,7 +10,15 @@ const SECOND = 1_000_000;
 
 const putAt = (at: number): TimedCommand => ({
   at,
-  command: { type: 'start', process: `p${at}`, client: 'you', argv: ['etcdctl', 'put', 'a', '1'], env: {}, stdin: undefined, columns: 80 },
+  command: {
+    type: 'start',
+    process: `p${at}`,
+    client: 'you',
+    argv: ['etcdctl', 'put', 'a', '1'],
+    env: {},
+    stdin: undefined,
+    columns: 80,
+  },
 });
 
 it('a long replay reports a late request in the feed as fully as an early one', async () => {
@@ -18,9 +26,19 @@ it('a long replay reports a late request in the feed as fully as an early one', 
   const spec = { ...newRunSpec(7, defaultRunOptions()), commands: [putAt(early), putAt(late)] };
   const { environment } = new TestTab(new FakeStorage());
   const past = CheckpointCache.begin(new ChunkPool());
-  const run = await replayTo(late + SECOND, { environment, spec, past, known: undefined, isStale: () => false });
+  const run = await replayTo(late + SECOND, {
+    environment,
+    spec,
+    past,
+    known: undefined,
+    isStale: () => false,
+  });
   const factsAfter = (from: number): ReadonlySet<string> =>
-    new Set(run?.recentFacts.filter(({ at }) => at >= from && at < from + SECOND).map(({ fact }) => fact.type));
+    new Set(
+      run?.recentFacts
+        .filter(({ at }) => at >= from && at < from + SECOND)
+        .map(({ fact }) => fact.type),
+    );
   // More than the feed decodes in full between two frames.
   expect(run?.sim.traceBytes).toBeGreaterThan(256 * 1024);
   expect(factsAfter(early)).toContain('replicated');

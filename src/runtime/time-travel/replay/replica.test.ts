@@ -13,7 +13,15 @@ import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
 const SECOND = 1_000_000;
 const put = (at: number, value: string): TimedCommand => ({
   at,
-  command: { type: 'start', process: `p${at}`, client: 'you', argv: ['etcdctl', 'put', 'a', value], env: {}, stdin: undefined, columns: 0 },
+  command: {
+    type: 'start',
+    process: `p${at}`,
+    client: 'you',
+    argv: ['etcdctl', 'put', 'a', value],
+    env: {},
+    stdin: undefined,
+    columns: 0,
+  },
 });
 const ENVIRONMENT = {
   now: () => 0,
@@ -29,7 +37,10 @@ async function played() {
   const past = CheckpointCache.begin(new ChunkPool());
   const replay: Replay = {
     environment: ENVIRONMENT,
-    spec: { ...newRunSpec(4, defaultRunOptions()), commands: [put(4 * SECOND, '1'), put(10 * SECOND, '2')] },
+    spec: {
+      ...newRunSpec(4, defaultRunOptions()),
+      commands: [put(4 * SECOND, '1'), put(10 * SECOND, '2')],
+    },
     past,
     known: undefined,
     isStale: () => false,
@@ -72,7 +83,9 @@ describe('a replay', () => {
     const { replay, past, told } = await played();
     const gap = past.takeUnproved(past.times.findLast((time) => time < 10 * SECOND) ?? 0);
     if (gap !== undefined) await proveGap(gap, other(replay));
-    expect(told.filter((detail) => detail.endsWith('is not what was recorded of it'))).toHaveLength(3);
+    expect(told.filter((detail) => detail.endsWith('is not what was recorded of it'))).toHaveLength(
+      3,
+    );
   });
 });
 
@@ -81,7 +94,8 @@ describe('marks of a trace', () => {
     const marks = new TraceMarks();
     for (let at = 0; at < 20_000 * SECOND; at += SECOND / 10) marks.note(at, () => `${at}`);
     const all: number[] = [];
-    for (let mark = marks.after(-1); mark !== undefined; mark = marks.after(mark.at)) all.push(mark.at);
+    for (let mark = marks.after(-1); mark !== undefined; mark = marks.after(mark.at))
+      all.push(mark.at);
     expect(all.length).toBeLessThanOrEqual(4096);
     expect(all[0]).toBe(0);
     expect((all.at(-1) ?? 0) - (all.at(-2) ?? 0)).toBe(300_000);

@@ -29,15 +29,29 @@ const AWAITED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
 const FEED_MICROS = 3_000_000;
 
 /** What a replay needs of its environment. */
-export type ReplayEnvironment = Pick<Environment, 'now' | 'after' | 'programs' | 'shell' | 'memberKind'>;
+export type ReplayEnvironment = Pick<
+  Environment,
+  'now' | 'after' | 'programs' | 'shell' | 'memberKind'
+>;
 
 /** The run as a checkpoint has it, or at its beginning. @throws DecodeError */
-async function replicaAt(environment: ReplayEnvironment, spec: RunSpec, base: StoredCheckpoint | undefined): Promise<LiveRun> {
+async function replicaAt(
+  environment: ReplayEnvironment,
+  spec: RunSpec,
+  base: StoredCheckpoint | undefined,
+): Promise<LiveRun> {
   const host = new WorkerMemberHost({ ...environment, spawn: undefined });
   const resumed: Resumed | undefined =
     base === undefined
       ? undefined
-      : { world: base.checkpoint.world, played: base.at, now: base.at, paused: true, trace: [], ...viewOf(base.view) };
+      : {
+          world: base.checkpoint.world,
+          played: base.at,
+          now: base.at,
+          paused: true,
+          trace: [],
+          ...viewOf(base.view),
+        };
   const nothing = (): void => undefined;
   const run = new LiveRun({
     spec,
@@ -81,7 +95,10 @@ export interface Replay {
  * Whether a replay comes out as the run was played: from the checkpoint at `from` on to the next one, at `to` (virtual
  * µs), where every member's whole state is compared with the recorded one, by digest.
  */
-export async function proveGap({ from, to }: { readonly from: number; readonly to: number }, replay: Replay): Promise<void> {
+export async function proveGap(
+  { from, to }: { readonly from: number; readonly to: number },
+  replay: Replay,
+): Promise<void> {
   const { environment, spec, past, onDiffers } = replay;
   const recorded = past.nearest(to);
   const base = from < 0 ? undefined : past.nearest(from);
@@ -91,9 +108,13 @@ export async function proveGap({ from, to }: { readonly from: number; readonly t
   const kept = await replicaAt(environment, spec, recorded);
   for (const { actor } of recorded.checkpoint.members) {
     if (restoreInfo(kept.sim, actor) === undefined) continue;
-    const [there, here] = await Promise.all([replayed.host, kept.host].map((host) => host.inspect(actor, { type: 'digest' })));
+    const [there, here] = await Promise.all(
+      [replayed.host, kept.host].map((host) => host.inspect(actor, { type: 'digest' })),
+    );
     if (!equalBytes(encodePlain(there), encodePlain(here)))
-      onDiffers?.(`the replay of the run to ${to} µs: ${kept.actorNames.actorName(actor)} is not what was recorded of it`);
+      onDiffers?.(
+        `the replay of the run to ${to} µs: ${kept.actorNames.actorName(actor)} is not what was recorded of it`,
+      );
   }
 }
 
@@ -103,7 +124,11 @@ export async function replayTo(at: number, replay: Replay): Promise<LiveRun | un
   const start = Math.min(at, replay.startBy ?? at);
   const base = past.times.findLast((time) => time <= start) ?? -1;
   const goesOn = known !== undefined && known.playhead <= at && known.played >= base;
-  return playOn(goesOn ? known : await replicaAt(environment, spec, past.nearest(start)), at, replay);
+  return playOn(
+    goesOn ? known : await replicaAt(environment, spec, past.nearest(start)),
+    at,
+    replay,
+  );
 }
 
 /**
@@ -117,14 +142,19 @@ async function playOn(
 ): Promise<LiveRun | undefined> {
   const spacing = new CheckpointSpacing(environment.now, run, past);
   let turn = environment.now();
-  for (let next = run.sim.nextStepAt(); next !== undefined && next <= at; next = run.sim.nextStepAt()) {
+  for (
+    let next = run.sim.nextStepAt();
+    next !== undefined && next <= at;
+    next = run.sim.nextStepAt()
+  ) {
     const before = run.played;
     await run.runNextStep();
     run.terminals.take();
     // The feed skips details once too much is waiting to be taken, and no frame takes it during a replay.
     if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
     const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
-    if (missed !== undefined) onDiffers?.(`the replay of the run up to ${missed.at} µs has another trace than the run had`);
+    if (missed !== undefined)
+      onDiffers?.(`the replay of the run up to ${missed.at} µs has another trace than the run had`);
     if (spacing.isDue(run, past)) await spacing.take(run, past);
     if (environment.now() - turn > pace.turnMicros) {
       await new Promise<void>((resolve) => environment.after(pace.restMillis, resolve));

@@ -25,7 +25,8 @@ export function traceLine(record: Bytes, nameOf: (actor: number) => string): Tra
     const command = decodePlain(fields.command) as unknown as SimCommand; // the world wrote it
     return { ...own, kind: type, fields: [['line', simCommandLine(command) ?? command.type]] };
   }
-  const more: readonly (readonly [string, string])[] = cause === NO_EVENT ? [] : [['because of', nameOfEvent(cause, nameOf)]];
+  const more: readonly (readonly [string, string])[] =
+    cause === NO_EVENT ? [] : [['because of', nameOfEvent(cause, nameOf)]];
   return { ...own, kind: type, fields: [...textsOf(fields, nameOf), ...more] };
 }
 
@@ -35,18 +36,28 @@ function nameOfEvent(id: number, nameOf: (actor: number) => string): string {
   return `${actor === 0 ? 'world' : nameOf(actor)} ${id % stride}`;
 }
 
-function textsOf(fields: object, nameOf: (actor: number) => string): readonly (readonly [string, string])[] {
-  return Object.entries(fields).map(([name, value]: [string, unknown]) => [name, textOf(name, value, nameOf).slice(0, VALUE_MAX)]);
+function textsOf(
+  fields: object,
+  nameOf: (actor: number) => string,
+): readonly (readonly [string, string])[] {
+  return Object.entries(fields).map(([name, value]: [string, unknown]) => [
+    name,
+    textOf(name, value, nameOf).slice(0, VALUE_MAX),
+  ]);
 }
 
 const ACTOR_FIELDS = new Set(['member', 'client']);
 
 function textOf(name: string, value: unknown, nameOf: (actor: number) => string): string {
   if (typeof value === 'bigint') return value.toString(16);
-  if (typeof value === 'number') return ACTOR_FIELDS.has(name) && value > 0 ? nameOf(value) : `${value}`;
+  if (typeof value === 'number')
+    return ACTOR_FIELDS.has(name) && value > 0 ? nameOf(value) : `${value}`;
   if (value instanceof Uint8Array) return isText(value) ? fromUtf8(value) : toHex(value);
-  if (typeof value === 'string' || typeof value === 'boolean' || value === undefined) return String(value);
-  return JSON.stringify(value, (_, part: unknown) => (typeof part === 'bigint' ? part.toString(16) : part));
+  if (typeof value === 'string' || typeof value === 'boolean' || value === undefined)
+    return String(value);
+  return JSON.stringify(value, (_, part: unknown) =>
+    typeof part === 'bigint' ? part.toString(16) : part,
+  );
 }
 
 const isText = (bytes: Bytes): boolean => bytes.every((byte) => byte >= 0x20 && byte < 0x7f);

@@ -19,7 +19,11 @@ const checkpoint = (at: number): StoredCheckpoint => ({
  * @param bytesOf of trace that a second makes
  * @returns where ways were warmed up from, in virtual seconds
  */
-function warmedUp(warmUp: WarmUp, seconds: number, bytesOf: (second: number) => number): readonly number[] {
+function warmedUp(
+  warmUp: WarmUp,
+  seconds: number,
+  bytesOf: (second: number) => number,
+): readonly number[] {
   const past = CheckpointCache.begin(new ChunkPool());
   const froms: number[] = [];
   let traceBytes = 0;
@@ -48,6 +52,8 @@ describe('warmUps', () => {
   });
 
   it('end, however long a run is busy', () => {
-    expect(warmedUp(new WarmUp(), 20_000, (second) => 20_000 * second).length).toBeLessThanOrEqual(13);
+    expect(warmedUp(new WarmUp(), 20_000, (second) => 20_000 * second).length).toBeLessThanOrEqual(
+      13,
+    );
   });
 });

@@ -23,7 +23,14 @@ export class WarmUp {
   /** Bytes of trace that a busy run must have had before it is looked at again. */
   #nextBytes = 0;
   /** As of the newest checkpoint that was seen: the branch, its time, and the trace of the run then. */
-  #seen: { readonly past: CheckpointCache; readonly at: number; readonly played: number; readonly traceBytes: number } | undefined;
+  #seen:
+    | {
+        readonly past: CheckpointCache;
+        readonly at: number;
+        readonly played: number;
+        readonly traceBytes: number;
+      }
+    | undefined;
 
   /**
    * The run went on.
@@ -33,7 +40,8 @@ export class WarmUp {
   next({ played, sim: { traceBytes } }: Playing, past: CheckpointCache): number | undefined {
     const at = past.times.at(-1);
     if (at === undefined) return undefined;
-    if (this.#first < FIRST && past.times.length > this.#first) return past.times[this.#first++ - 1] ?? -1;
+    if (this.#first < FIRST && past.times.length > this.#first)
+      return past.times[this.#first++ - 1] ?? -1;
     const before = this.#seen;
     if (before?.past === past && before.at === at) return undefined;
     this.#seen = { past, at, played, traceBytes };
@@ -41,7 +49,8 @@ export class WarmUp {
       this.#nextBytes = 0;
       return undefined;
     }
-    const isBusy = (traceBytes - before.traceBytes) * MICROS >= BUSY_RATE * (played - before.played);
+    const isBusy =
+      (traceBytes - before.traceBytes) * MICROS >= BUSY_RATE * (played - before.played);
     if (!isBusy || traceBytes < this.#nextBytes || this.#busy >= BUSY_MAX) return undefined;
     this.#nextBytes = 2 * traceBytes;
     this.#busy++;

@@ -7,17 +7,24 @@ const lab = new ShellFixture();
 lab.line('play kill all');
 const logOf = (line: string): string => lab.line(`play wipe all; ${line}`).stderr;
 const withFlags = (flags: string): string => logOf(`timeout 0.1 etcd ${flags}`);
-const withFile = (text: string): string => logOf(`echo '${text}' > c.yml; timeout 0.1 etcd --config-file c.yml`);
+const withFile = (text: string): string =>
+  logOf(`echo '${text}' > c.yml; timeout 0.1 etcd --config-file c.yml`);
 const STARTED = 'starting etcd server';
 
 it.each([
   ['pre-vote: no', '"pre-vote":false'],
   ['snapshot-count: 5\nsnapshot-count: 7', '"snapshot-count":7'],
-  ['listen-client-urls: http://127.0.0.1:2479', '"advertise-client-urls":["http://localhost:2379"]'],
+  [
+    'listen-client-urls: http://127.0.0.1:2479',
+    '"advertise-client-urls":["http://localhost:2379"]',
+  ],
   ['cipher-suites: [TLS_AES_128_GCM_SHA256]', STARTED],
   ['snapshot-count: "5"', 'configYAML.Config.snapshot-count of type uint64'],
   ['cors: [a]', 'array into Go struct field configYAML.configJSON.cors of type string'],
-  ['peer-transport-security: {auto-tls: 1}', 'securityConfig.configJSON.peer-transport-security.auto-tls of type bool'],
+  [
+    'peer-transport-security: {auto-tls: 1}',
+    'securityConfig.configJSON.peer-transport-security.auto-tls of type bool',
+  ],
   ['name: a\n\tb: c', 'line 2: found a tab character that violates indentation'],
   ['log-outputs: stderr', 'log-outputs of type []string); this member does'],
   ['backend-batch-interval: 1s', 'of type time.Duration); this member does'],
@@ -60,8 +67,12 @@ it('the log goes to each output, and a file keeps what it had', () => {
 
 it('the process tells of its variables, its directory and its listeners', () => {
   const log = logOf('timeout 0.1 etcd 2> first; ETCD_MAX_TXN_OPS=9 timeout 0.1 etcd');
-  expect(log).toMatch(/^.*"ETCD_MAX_TXN_OPS","variable-value":"9".*\n.*single port.*\n.*Running: .*\n.*was empty.*\n.*been already/);
-  expect(log).toMatch(/stopped insecure grpc[^]*stopped serving peer traffic.*\n.*closed etcd server/);
+  expect(log).toMatch(
+    /^.*"ETCD_MAX_TXN_OPS","variable-value":"9".*\n.*single port.*\n.*Running: .*\n.*was empty.*\n.*been already/,
+  );
+  expect(log).toMatch(
+    /stopped insecure grpc[^]*stopped serving peer traffic.*\n.*closed etcd server/,
+  );
 });
 
 it('etcdctl warns of a misspelt variable, and restores with the flags of etcdutl', () => {
@@ -69,10 +80,14 @@ it('etcdctl warns of a misspelt variable, and restores with the flags of etcdutl
   expect(one.line('ETCDCTL_API=3 ETCDCTL_ENDPOINT=x etcdctl snapshot save s').stderr).toMatch(
     /^.*"unrecognized environment variable","environment-variable":"ETCDCTL_ENDPOINT=x"\}\n$/,
   );
-  expect(one.line('etcdctl snapshot restore s --data-dir d --bump-revision 9 --mark-compacted --initial-memory-map-size 1024').code).toBe(
-    0,
+  expect(
+    one.line(
+      'etcdctl snapshot restore s --data-dir d --bump-revision 9 --mark-compacted --initial-memory-map-size 1024',
+    ).code,
+  ).toBe(0);
+  expect(one.line('play kill all; timeout 0.1 etcd --data-dir d').stderr).toContain(
+    'already initialized',
   );
-  expect(one.line('play kill all; timeout 0.1 etcd --data-dir d').stderr).toContain('already initialized');
 });
 
 it('the command line is logged before it is refused', () => {
@@ -80,8 +95,11 @@ it('the command line is logged before it is refused', () => {
 });
 
 it('peers are served where the member listens, and client URLs are told in order', () => {
-  const flags = '--listen-peer-urls http://0.0.0.0:2480 --advertise-client-urls http://localhost:2379,http://127.0.0.1:2379';
-  const { stdout, stderr } = lab.line(`play wipe all; timeout 2 etcd ${flags} & sleep 1.5; curl -s localhost:2480/members; wait`);
+  const flags =
+    '--listen-peer-urls http://0.0.0.0:2480 --advertise-client-urls http://localhost:2379,http://127.0.0.1:2379';
+  const { stdout, stderr } = lab.line(
+    `play wipe all; timeout 2 etcd ${flags} & sleep 1.5; curl -s localhost:2480/members; wait`,
+  );
   expect(stdout).toContain('"clientURLs":["http://127.0.0.1:2379","http://localhost:2379"]');
   expect(stderr).toContain('# http://localhost:2380 is advertised, but no');
 });

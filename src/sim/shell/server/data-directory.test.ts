@@ -28,11 +28,18 @@ it.each([
 });
 
 it('a snapshot is saved beside the data of a member that runs', () => {
-  expect(running().line('etcdctl snapshot save lib/d/s > /dev/null; ls lib/d').all).toBe('member\ns\n');
+  expect(running().line('etcdctl snapshot save lib/d/s > /dev/null; ls lib/d').all).toBe(
+    'member\ns\n',
+  );
 });
 
 // Here the playground refuses what a machine would do.
-it.each(['rm -rf lib', 'mv lib old', `${STOP}; rm -rf lib/d/member/wal`, `${STOP}; rm -rf /home/you`])('%s is refused', (line) => {
+it.each([
+  'rm -rf lib',
+  'mv lib old',
+  `${STOP}; rm -rf lib/d/member/wal`,
+  `${STOP}; rm -rf /home/you`,
+])('%s is refused', (line) => {
   const lab = running();
   expect(lab.line(line).code).toBe(1);
   expect(lab.line('ls lib/d/member').stdout).toBe('snap\nwal\n');

@@ -16,7 +16,8 @@ export interface Place {
 }
 
 const nameOnDisk = (within: string): string => within.slice(MEMBER_FOLDER.length + 1);
-const isCurrent = ({ slot, directory }: Place): boolean => folderOf(slot, directory) === slot.config.folder;
+const isCurrent = ({ slot, directory }: Place): boolean =>
+  folderOf(slot, directory) === slot.config.folder;
 
 function* ask({ slot }: Place, inspection: InspectQuery): Task<unknown, JobWait> {
   return yield { type: 'host', wait: { type: 'ask', question: { actor: slot.actor, inspection } } };
@@ -25,12 +26,18 @@ function* ask({ slot }: Place, inspection: InspectQuery): Task<unknown, JobWait>
 function* databaseOf(place: Place): Task<FileAnswer, JobWait> {
   const { slot } = place;
   if (!isCurrent(place))
-    return { type: 'error', code: 'EINVAL', message: `${slot.name} has run on another directory since: start it on this one first` };
+    return {
+      type: 'error',
+      code: 'EINVAL',
+      message: `${slot.name} has run on another directory since: start it on this one first`,
+    };
   const data = yield* ask(place, { type: 'database' });
   if (data instanceof Uint8Array) return { type: 'data', data };
   // What lies on the disk of a member that ended before the run was opened again is known when it runs.
   const unknown = `${slot.name} does not run: \`play restart ${slot.name}\` first`;
-  return isRunning(slot) ? fileFailure('ENOENT') : { type: 'error', code: 'EINVAL', message: unknown };
+  return isRunning(slot)
+    ? fileFailure('ENOENT')
+    : { type: 'error', code: 'EINVAL', message: unknown };
 }
 
 function* databaseBytes(place: Place): Task<number, JobWait> {
@@ -41,7 +48,10 @@ function* databaseBytes(place: Place): Task<number, JobWait> {
 }
 
 function* filesIn(place: Place): Task<DiskAnswer['files'], JobWait> {
-  const answer = yield* ask(place, { type: 'files', folder: folderOf(place.slot, place.directory) });
+  const answer = yield* ask(place, {
+    type: 'files',
+    folder: folderOf(place.slot, place.directory),
+  });
   const files = (answer ?? []) as DiskAnswer['files']; // what a host answers to `files`
   const database = { name: nameOnDisk(DATABASE), bytes: yield* databaseBytes(place) };
   return [...files.filter(({ name }) => name !== database.name), database];
@@ -53,7 +63,11 @@ export function* listIn(place: Place, within: string): Task<FileAnswer, JobWait>
 
 export function* readIn(place: Place, within: string): Task<FileAnswer, JobWait> {
   if (within === DATABASE) return yield* databaseOf(place);
-  const data = yield* ask(place, { type: 'files', folder: folderOf(place.slot, place.directory), name: nameOnDisk(within) });
+  const data = yield* ask(place, {
+    type: 'files',
+    folder: folderOf(place.slot, place.directory),
+    name: nameOnDisk(within),
+  });
   if (data instanceof Uint8Array) return { type: 'data', data };
   return fileFailure((yield* listIn(place, within)).type === 'names' ? 'EISDIR' : 'ENOENT');
 }
@@ -63,7 +77,8 @@ export function* contentOf(place: Place): Task<readonly DirectoryFile[], JobWait
   const files: DirectoryFile[] = [];
   for (const { name } of yield* filesIn(place)) {
     const read = yield* readIn(place, `${MEMBER_FOLDER}/${name}`);
-    if (read.type === 'data') files.push({ name: `${place.directory}/${MEMBER_FOLDER}/${name}`, bytes: read.data });
+    if (read.type === 'data')
+      files.push({ name: `${place.directory}/${MEMBER_FOLDER}/${name}`, bytes: read.data });
   }
   return files;
 }

@@ -15,7 +15,9 @@ describe('discovery by a URL', () => {
   it('needs the size of the cluster', () => {
     const { stderr, code } = lab.line(member(1, `--discovery ${URL}`));
     expect(code).toBe(1);
-    expect(stderr).toContain('"msg":"failed to start etcd","error":"failed to join discovery cluster (100: Key not found (/discovery) [');
+    expect(stderr).toContain(
+      '"msg":"failed to start etcd","error":"failed to join discovery cluster (100: Key not found (/discovery) [',
+    );
     expect(stderr).toContain(
       '"msg":"failed to bootstrap; discovery token was already used","discovery-token":"http://127.0.0.1:2379/v2/keys/discovery/tok"',
     );
@@ -25,7 +27,9 @@ describe('discovery by a URL', () => {
     lab.line(`curl -s -XPUT ${URL}/_config/size -d value=3`);
     lab.line(`${member(1, `--discovery ${URL}`)} 2> m1.log &`);
     lab.pass(500);
-    expect(lab.line(`curl -s ${URL} | jq -r '.node.nodes[].value'`).stdout).toBe('m1=http://127.0.0.1:12380\n');
+    expect(lab.line(`curl -s ${URL} | jq -r '.node.nodes[].value'`).stdout).toBe(
+      'm1=http://127.0.0.1:12380\n',
+    );
     lab.line(`${member(2, `--discovery ${URL}`)} 2> m2.log &`);
     lab.pass(1000);
     expect(lab.line('tail -1 m1.log').stdout).toContain(
@@ -59,17 +63,20 @@ describe('discovery by a URL', () => {
     );
   });
 
-  it.each([[`--discovery ${URL} --initial-cluster m5=http://127.0.0.1:52380`], [`--discovery ${URL} --discovery-srv example.com`]])(
-    '%s is one way too many',
-    (flags) => {
-      expect(lab.line(member(5, flags)).stderr).toContain(
-        'multiple discovery or bootstrap flags are set. Choose one of \\"initial-cluster\\", \\"discovery\\" or \\"discovery-srv\\"',
-      );
-    },
-  );
+  it.each([
+    [`--discovery ${URL} --initial-cluster m5=http://127.0.0.1:52380`],
+    [`--discovery ${URL} --discovery-srv example.com`],
+  ])('%s is one way too many', (flags) => {
+    expect(lab.line(member(5, flags)).stderr).toContain(
+      'multiple discovery or bootstrap flags are set. Choose one of \\"initial-cluster\\", \\"discovery\\" or \\"discovery-srv\\"',
+    );
+  });
 
   it('a URL where nobody answers is asked again, until Ctrl-C', () => {
-    const { run, printed } = lab.begin(member(6, '--discovery http://127.0.0.1:9999/v2/keys/x/y'), undefined);
+    const { run, printed } = lab.begin(
+      member(6, '--discovery http://127.0.0.1:9999/v2/keys/x/y'),
+      undefined,
+    );
     lab.pass(7000);
     expect(printed().stderr).toContain(
       '"path":"/v2/keys/x/y/_config/size","error":"client: etcd cluster is unavailable or misconfigured; error #0: dial tcp 127.0.0.1:9999: connect: connection refused\\n"',
@@ -86,7 +93,9 @@ describe('discovery by a URL', () => {
 describe('discovery by the name service', () => {
   const record = (service: string, i: number, port: string): string =>
     `_${service}._tcp.example.com. 300 IN SRV 0 0 ${i}${port} infra${i - 1}.example.com.`;
-  const zone = [1, 2, 3].flatMap((i) => [record('etcd-server', i, '2380'), record('etcd-client', i, '2379')]).join('\n');
+  const zone = [1, 2, 3]
+    .flatMap((i) => [record('etcd-server', i, '2380'), record('etcd-client', i, '2379')])
+    .join('\n');
 
   it('members and clients find each other', () => {
     const lab = new ShellFixture({ nodes: 1 });
@@ -96,7 +105,9 @@ describe('discovery by the name service', () => {
     );
     lab.line(`cat > /etc/dns.zone <<'EOF'\n${zone}\nEOF`);
     for (const i of [1, 2, 3])
-      lab.line(`${member(i, '--discovery-srv example.com --initial-cluster-token tk', `infra${i - 1}.example.com`)} 2> m${i}.log &`);
+      lab.line(
+        `${member(i, '--discovery-srv example.com --initial-cluster-token tk', `infra${i - 1}.example.com`)} 2> m${i}.log &`,
+      );
     lab.pass(3000);
     expect(lab.line('etcdctl --discovery-srv example.com member list').stdout).toBe(
       '4e29a2586649212f, started, m1, http://infra0.example.com:12380, http://infra0.example.com:12379, false\n' +
@@ -111,9 +122,11 @@ describe('discovery by the name service', () => {
       stderr:
         'Error: dns lookup errors: lookup _etcd-client-ssl._tcp.nowhere.org on 127.0.0.1:53: no such host and lookup _etcd-client._tcp.nowhere.org on 127.0.0.1:53: no such host\n',
     });
-    expect(lab.line('etcdctl --discovery-srv example.com --insecure-discovery=false --command-timeout=1s get a').stderr).toContain(
-      'ignoring discovered insecure endpoint "http://infra0.example.com.:12379"\n',
-    );
+    expect(
+      lab.line(
+        'etcdctl --discovery-srv example.com --insecure-discovery=false --command-timeout=1s get a',
+      ).stderr,
+    ).toContain('ignoring discovered insecure endpoint "http://infra0.example.com.:12379"\n');
   });
 });
 
@@ -129,9 +142,15 @@ describe('discovery by a token', () => {
   });
 
   it('waits for all members, also over a restart of the registry, and refuses one more', () => {
-    lab.line(`etcdctl put /_etcd/registry/tok/_config/size 2; ${member(1, FLAGS)} 2> m1.log & sleep 1`);
-    lab.line(`play kill default; play restart default; sleep 3; ${member(2, FLAGS)} 2> m2.log & sleep 3`);
-    expect(lab.line('etcdctl --endpoints :12379 member list | grep -c " started"').stdout).toBe('2\n');
+    lab.line(
+      `etcdctl put /_etcd/registry/tok/_config/size 2; ${member(1, FLAGS)} 2> m1.log & sleep 1`,
+    );
+    lab.line(
+      `play kill default; play restart default; sleep 3; ${member(2, FLAGS)} 2> m2.log & sleep 3`,
+    );
+    expect(lab.line('etcdctl --endpoints :12379 member list | grep -c " started"').stdout).toBe(
+      '2\n',
+    );
     expect(lab.line(member(3, FLAGS)).stderr).toContain('(discovery: cluster is full)');
   });
 });

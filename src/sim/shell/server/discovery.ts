@@ -50,19 +50,32 @@ export const joined = (flags: LaunchFlags, token: string, cluster: string): Laun
   initialClusterToken: token,
 });
 
-const line = (level: ServerLine['level'], message: string, fields: Readonly<Record<string, Serializable>> = {}): ServerLine => ({
+const line = (
+  level: ServerLine['level'],
+  message: string,
+  fields: Readonly<Record<string, Serializable>> = {},
+): ServerLine => ({
   level,
   message,
   fields,
 });
 
 /** What etcd says of a registry that did not lead to a cluster. */
-export function joinFailure(flags: LaunchFlags, { token: name, endpoints, fallback }: Registry, reason: string): Search {
+export function joinFailure(
+  flags: LaunchFlags,
+  { token: name, endpoints, fallback }: Registry,
+  reason: string,
+): Search {
   const error = `failed to join discovery cluster (${reason})`;
   if (reason === 'discovery: cluster is full' && fallback === 'proxy')
     return {
       type: 'failed',
-      lines: [line('warn', 'discovery cluster is full, falling back to proxy', { 'fallback-proxy': fallback, error })],
+      lines: [
+        line('warn', 'discovery cluster is full, falling back to proxy', {
+          'fallback-proxy': fallback,
+          error,
+        }),
+      ],
       notes: '# there are no proxies here: clients reach every member directly\n',
     };
   const begun = line('warn', 'failed to start etcd', { error });
@@ -71,14 +84,23 @@ export function joinFailure(flags: LaunchFlags, { token: name, endpoints, fallba
     reason === 'discovery: found duplicate id'
       ? [
           begun,
-          line('warn', 'member has been registered with discovery service', { name: flags.name, ...token, error: reason }),
-          line('warn', 'but could not find valid cluster configuration', { 'data-dir': flags.dataDir ?? '' }),
+          line('warn', 'member has been registered with discovery service', {
+            name: flags.name,
+            ...token,
+            error: reason,
+          }),
+          line('warn', 'but could not find valid cluster configuration', {
+            'data-dir': flags.dataDir ?? '',
+          }),
           line('warn', 'check data dir if previous bootstrap succeeded'),
           line('warn', 'or use a new discovery token if previous bootstrap failed'),
         ]
       : [
           begun,
-          line('warn', 'failed to bootstrap; discovery token was already used', { ...token, error }),
+          line('warn', 'failed to bootstrap; discovery token was already used', {
+            ...token,
+            error,
+          }),
           line('warn', 'do not reuse discovery token; generate a new one to bootstrap a cluster'),
         ];
   return { type: 'failed', lines, notes: '' };
@@ -106,20 +128,26 @@ function records(
   { scheme, service }: Readonly<Record<'scheme' | 'service', string>>,
 ): Records {
   const all = lookUpService(zone, service, domain);
-  if (typeof all === 'string') return { found: [], error: `error querying DNS SRV records for _${service} ${all}` };
+  if (typeof all === 'string')
+    return { found: [], error: `error querying DNS SRV records for _${service} ${all}` };
   const { listenPeerUrls = [], peerUrls = [] } = flags;
   const places = { listenClientUrls: [], clientUrls: [], listenPeerUrls, peerUrls };
   let others = 0;
   const found = all.map(({ target, port }) => {
     const host = `${target.replace(/\.$/, '')}:${port}`;
-    const isSelf = urlAt(places, host) !== undefined || urlAt(places, `127.0.0.1:${port}`) !== undefined;
+    const isSelf =
+      urlAt(places, host) !== undefined || urlAt(places, `127.0.0.1:${port}`) !== undefined;
     return `${isSelf ? flags.name : others++}=${scheme}://${host}`;
   });
   return { found, error: undefined };
 }
 
 /** Looks into the name service. */
-export function searchRecords(flags: LaunchFlags, { domain, service }: Extract<Discovery, { readonly type: 'srv' }>, files: Files): Search {
+export function searchRecords(
+  flags: LaunchFlags,
+  { domain, service }: Extract<Discovery, { readonly type: 'srv' }>,
+  files: Files,
+): Search {
   const file = files.do({ type: 'read', path: resolvePath(ZONE_FILE, HOME) });
   const zone = file.type === 'data' ? fromUtf8(file.data) : '';
   const suffix = service === '' ? '' : `-${service}`;
@@ -149,11 +177,19 @@ export function searchRecords(flags: LaunchFlags, { domain, service }: Extract<D
   if (error !== '') lines.push(line('warn', 'failed to resolve during SRV discovery', { error }));
   const refuse = (why: string): Search => {
     const fields = { error: `error setting up initial cluster: ${why}` };
-    const ends = [line('warn', 'failed to start etcd', fields), line('fatal', 'discovery failed', fields)];
-    return { type: 'failed', lines: [...lines, ...ends], notes: file.type === 'data' ? '' : ZONE_HINT };
+    const ends = [
+      line('warn', 'failed to start etcd', fields),
+      line('fatal', 'discovery failed', fields),
+    ];
+    return {
+      type: 'failed',
+      lines: [...lines, ...ends],
+      notes: file.type === 'data' ? '' : ZONE_HINT,
+    };
   };
   if (found.length === 0) return refuse(error);
-  for (const node of found) lines.push(line('info', 'got bootstrap from DNS for etcd-server', { node }));
+  for (const node of found)
+    lines.push(line('info', 'got bootstrap from DNS for etcd-server', { node }));
   const initialCluster = clusterOf(found.join(','));
   if (!initialCluster.some(({ name }) => name === flags.name))
     return refuse(`cannot find local etcd member "${flags.name}" in SRV records`);

@@ -10,18 +10,50 @@ describe('the etcd command of 3.6', () => {
   it.each([
     ['etcd --enable-v2', 2, 'flag provided but not defined: -enable-v2\n'],
     ['etcd --discovery-token t', 1, 'both --discovery-token and --discovery-endpoints must be set'],
-    ['etcd --discovery-token t --discovery-endpoints ,', 1, '--discovery-endpoints must not contain empty endpoints'],
-    ['etcd --discovery-srv a --discovery-endpoints b:1', 1, 'multiple discovery or bootstrap flags are set'],
-    ['etcd --discovery-proxy p --discovery-user u', 1, 'both v2 discovery settings (discovery, discovery-proxy) and v3'],
+    [
+      'etcd --discovery-token t --discovery-endpoints ,',
+      1,
+      '--discovery-endpoints must not contain empty endpoints',
+    ],
+    [
+      'etcd --discovery-srv a --discovery-endpoints b:1',
+      1,
+      'multiple discovery or bootstrap flags are set',
+    ],
+    [
+      'etcd --discovery-proxy p --discovery-user u',
+      1,
+      'both v2 discovery settings (discovery, discovery-proxy) and v3',
+    ],
     ['etcd --discovery-fallback proxy', 1, 'v2 proxy is deprecated'],
     ['etcd --compact-hash-check-time 0s', 1, '"--compact-hash-check-time must be >0 (set to 0s)'],
-    ['etcd --v2-deprecation not-yet', 2, 'invalid value "not-yet" for flag -v2-deprecation: invalid value "not-yet"'],
-    ['etcd --{experimental-,}warning-unary-request-duration=1s', 1, 'flags are set. Use only --warning-unary-request-duration'],
+    [
+      'etcd --v2-deprecation not-yet',
+      2,
+      'invalid value "not-yet" for flag -v2-deprecation: invalid value "not-yet"',
+    ],
+    [
+      'etcd --{experimental-,}warning-unary-request-duration=1s',
+      1,
+      'flags are set. Use only --warning-unary-request-duration',
+    ],
     ['etcd --proxy on', 2, 'flag provided but not defined: -proxy\n'],
-    ['etcd --feature-gates=Foo=true', 2, 'invalid value "Foo=true" for flag -feature-gates: unrecognized feature gate: Foo\n'],
+    [
+      'etcd --feature-gates=Foo=true',
+      2,
+      'invalid value "Foo=true" for flag -feature-gates: unrecognized feature gate: Foo\n',
+    ],
     ['etcd --feature-gates=LeaseCheckpoint', 2, 'missing bool value for LeaseCheckpoint\n'],
-    ['etcd --feature-gates=AllAlpha=x', 2, 'invalid value of AllAlpha=x, err: strconv.ParseBool: parsing "x": invalid syntax\n'],
-    ['etcd --feature-gates=LeaseCheckpointPersist=true', 1, 'LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint"'],
+    [
+      'etcd --feature-gates=AllAlpha=x',
+      2,
+      'invalid value of AllAlpha=x, err: strconv.ParseBool: parsing "x": invalid syntax\n',
+    ],
+    [
+      'etcd --feature-gates=LeaseCheckpointPersist=true',
+      1,
+      'LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint"',
+    ],
     [
       'etcd --corrupt-check-time 1m --experimental-corrupt-check-time 1m',
       1,
@@ -57,15 +89,25 @@ describe('the etcd command of 3.6', () => {
     });
     lab.line('play kill all');
     lab.finish(started.run);
-    lab.line("printf 'corrupt-check-time: 2m\\nfeature-gates: LeaseCheckpoint=true\\n' > etcd.yaml");
+    lab.line(
+      "printf 'corrupt-check-time: 2m\\nfeature-gates: LeaseCheckpoint=true\\n' > etcd.yaml",
+    );
     lab.begin('etcd --config-file etcd.yaml', undefined);
     lab.pass(3000);
-    expect(lab.sim.core.slots[0]?.config.settings).toMatchObject({ corruptCheckMicros: 120_000_000, leaseCheckpoint: true });
+    expect(lab.sim.core.slots[0]?.config.settings).toMatchObject({
+      corruptCheckMicros: 120_000_000,
+      leaseCheckpoint: true,
+    });
   });
 
   it('lists its own flags', () => {
     const { stdout } = lab.line('etcd --help');
-    for (const name of ['feature-gates', 'max-learners', 'corrupt-check-time', 'discovery-endpoints'])
+    for (const name of [
+      'feature-gates',
+      'max-learners',
+      'corrupt-check-time',
+      'discovery-endpoints',
+    ])
       expect(stdout).toContain(`--${name}`);
     expect(stdout).not.toContain('--enable-v2');
   });
@@ -73,7 +115,9 @@ describe('the etcd command of 3.6', () => {
 
 it('3.5 does not know the flags of 3.6', () => {
   const lab = new ShellFixture({ nodes: 1 });
-  expect(lab.line('etcd --feature-gates=LeaseCheckpoint=true').stderr).toContain('flag provided but not defined: -feature-gates\n');
+  expect(lab.line('etcd --feature-gates=LeaseCheckpoint=true').stderr).toContain(
+    'flag provided but not defined: -feature-gates\n',
+  );
 });
 
 it('a member of 3.6 says how it comes to be, and whether others are learners', () => {
@@ -101,7 +145,13 @@ it('a member of 3.6 says how it comes to be, and whether others are learners', (
 
 it('a member of 3.6 does not start with more learners than it allows', () => {
   const lab = new ShellFixture({ profile: '3.6' });
-  lab.line('play kill all; play wipe all; etcd --max-learners 2 --snapshot-count 1 2> /dev/null & sleep 1');
-  lab.line('for p in 1 2; do etcdctl member add l$p --learner --peer-urls http://127.0.0.1:338$p; done; etcdctl put a 1; kill %1; wait');
-  expect(lab.line('timeout 1 etcd').stderr).toContain('"msg":"bootstrap failed","error":"membership: too many learner members in cluster"');
+  lab.line(
+    'play kill all; play wipe all; etcd --max-learners 2 --snapshot-count 1 2> /dev/null & sleep 1',
+  );
+  lab.line(
+    'for p in 1 2; do etcdctl member add l$p --learner --peer-urls http://127.0.0.1:338$p; done; etcdctl put a 1; kill %1; wait',
+  );
+  expect(lab.line('timeout 1 etcd').stderr).toContain(
+    '"msg":"bootstrap failed","error":"membership: too many learner members in cluster"',
+  );
 });

@@ -18,13 +18,19 @@ it('Grpc-Timeout ends a call', () => {
 });
 
 it('TE: trailers brings chunks, and a trailer after an error', () => {
-  expect(post('kv/range', '{"key":"YQ=="}', 'TE: trailers')).toContain('Transfer-Encoding: chunked');
-  expect(post('kv/range', '{}', 'TE: trailers')).toContain('not provided"}Grpc-Trailer-Content-Type: application/grpc\r\n');
+  expect(post('kv/range', '{"key":"YQ=="}', 'TE: trailers')).toContain(
+    'Transfer-Encoding: chunked',
+  );
+  expect(post('kv/range', '{}', 'TE: trailers')).toContain(
+    'not provided"}Grpc-Trailer-Content-Type: application/grpc\r\n',
+  );
 });
 
 it('an alarm that names no member is listed without one', () => {
   post('maintenance/alarm', '{"action":"ACTIVATE","alarm":"NOSPACE"}', 'Accept: */*');
-  expect(lab.line('ETCD_CLIENT_DEBUG=warn etcdctl put a 1').stderr).toContain('"msg":"retrying of unary invoker failed"');
+  expect(lab.line('ETCD_CLIENT_DEBUG=warn etcdctl put a 1').stderr).toContain(
+    '"msg":"retrying of unary invoker failed"',
+  );
   expect(lab.line('etcdctl alarm disarm').stdout).toBe('alarm:NOSPACE \n');
 });
 
@@ -34,6 +40,8 @@ it('a token may come as metadata', () => {
     curl -s localhost:2379/v3/auth/authenticate -d '{"name":"root","password":"x"}' | jq -r .token`)
     .stdout.trim();
   for (const name of ['Token', 'Authorization'])
-    expect(post('kv/range', '{"key":"YQ=="}', `Grpc-Metadata-${name}: ${token}`)).toContain('200 OK');
+    expect(post('kv/range', '{"key":"YQ=="}', `Grpc-Metadata-${name}: ${token}`)).toContain(
+      '200 OK',
+    );
   lab.line('etcdctl --user root:x auth disable');
 });

@@ -19,19 +19,54 @@ function twoClusters(options: ConstructorParameters<typeof ShellFixture>[0] = {}
 
 describe('make-mirror', () => {
   it.each([
-    ['', ['a/2', 'va/2', 'a/3', 'new', 'a/4', '1', 'a/5', '2', 'b/1', 'vb/1', 'b/2', '3', 'ba/a/x', 'vba/a/x']],
+    [
+      '',
+      [
+        'a/2',
+        'va/2',
+        'a/3',
+        'new',
+        'a/4',
+        '1',
+        'a/5',
+        '2',
+        'b/1',
+        'vb/1',
+        'b/2',
+        '3',
+        'ba/a/x',
+        'vba/a/x',
+      ],
+    ],
     ['--prefix a/', ['a/2', 'va/2', 'a/3', 'new', 'a/4', '1', 'a/5', '2']],
     ['--prefix a/ --dest-prefix z/', ['z/2', 'va/2', 'z/3', 'new', 'z/4', '1', 'z/5', '2']],
     [
       '--dest-prefix z/',
-      ['z/a/2', 'va/2', 'z/a/3', 'new', 'z/a/4', '1', 'z/a/5', '2', 'z/b/1', 'vb/1', 'z/b/2', '3', 'z/ba/a/x', 'vba/a/x'],
+      [
+        'z/a/2',
+        'va/2',
+        'z/a/3',
+        'new',
+        'z/a/4',
+        '1',
+        'z/a/5',
+        '2',
+        'z/b/1',
+        'vb/1',
+        'z/b/2',
+        '3',
+        'z/ba/a/x',
+        'vba/a/x',
+      ],
     ],
     ['--prefix a/ --no-dest-prefix', ['2', 'va/2', '3', 'new', '4', '1', '5', '2']],
   ])('%s copies keys, then changes', (flags, expected) => {
     const lab = twoClusters();
     const { run, printed } = lab.begin(`etcdctl make-mirror ${flags} 127.0.0.1:3379`, undefined);
     lab.pass(1000);
-    lab.line("etcdctl put a/3 new; etcdctl del a/1; printf '\\nput a/4 1\\nput a/5 2\\nput b/2 3\\n\\n\\n' | etcdctl txn");
+    lab.line(
+      "etcdctl put a/3 new; etcdctl del a/1; printf '\\nput a/4 1\\nput a/5 2\\nput b/2 3\\n\\n\\n' | etcdctl txn",
+    );
     lab.pass(1000);
     expect(lab.line(`${there} get "" --from-key`).stdout.trimEnd().split('\n')).toEqual(expected);
     // What was one transaction is one there.
@@ -57,25 +92,39 @@ describe('make-mirror', () => {
     lab.session.signal(run, 'INT');
     lab.finish(run);
     lab.line(`${there} user add root:pw; ${there} user grant-role root root; ${there} auth enable`);
-    expect(lab.line('etcdctl make-mirror 127.0.0.1:3379')).toMatchObject({ code: 1, stderr: 'Error: etcdserver: user name is empty\n' });
+    expect(lab.line('etcdctl make-mirror 127.0.0.1:3379')).toMatchObject({
+      code: 1,
+      stderr: 'Error: etcdserver: user name is empty\n',
+    });
     expect(lab.line('etcdctl make-mirror --dest-user root:bad 127.0.0.1:3379')).toMatchObject({
       code: 2,
       stderr: 'Error: etcdserver: authentication failed, invalid user ID or password\n',
     });
-    expect(lab.line('etcdctl make-mirror --dest-prefix=x --no-dest-prefix 127.0.0.1:2379')).toMatchObject({
+    expect(
+      lab.line('etcdctl make-mirror --dest-prefix=x --no-dest-prefix 127.0.0.1:2379'),
+    ).toMatchObject({
       code: 128,
-      stderr: 'Error: `--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one\n',
+      stderr:
+        'Error: `--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one\n',
     });
   });
 
   it('3.6 divides what is more than a transaction may hold, and can begin at a revision', () => {
     const lab = twoClusters({ profile: '3.6' });
-    const { run } = lab.begin('etcdctl make-mirror --rev 4 --max-txn-ops 3 127.0.0.1:3379', undefined);
+    const { run } = lab.begin(
+      'etcdctl make-mirror --rev 4 --max-txn-ops 3 127.0.0.1:3379',
+      undefined,
+    );
     lab.pass(1000);
     lab.line("printf '\nput m/1 1\nput m/2 2\nput m/3 3\nput m/4 4\n\n\n' | etcdctl txn");
     lab.pass(1000);
-    expect(lab.line(`${there} get "" --from-key --keys-only`).stdout).toBe('b/1\n\nba/a/x\n\nm/1\n\nm/2\n\nm/3\n\nm/4\n\n');
-    expect(lab.line(`${there} get m --prefix -w json | jq -r '[.kvs[].mod_revision] | unique | length'`).stdout).toBe('2\n');
+    expect(lab.line(`${there} get "" --from-key --keys-only`).stdout).toBe(
+      'b/1\n\nba/a/x\n\nm/1\n\nm/2\n\nm/3\n\nm/4\n\n',
+    );
+    expect(
+      lab.line(`${there} get m --prefix -w json | jq -r '[.kvs[].mod_revision] | unique | length'`)
+        .stdout,
+    ).toBe('2\n');
     lab.session.signal(run, 'INT');
     lab.finish(run);
   });

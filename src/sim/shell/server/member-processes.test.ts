@@ -3,7 +3,9 @@ import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 it('a script finds the processes of members, and signals them', () => {
   const lab = new ShellFixture({ nodes: 3 });
-  expect(lab.line("ps -ef | awk '/[e]tcd/ {print $2}'").stdout).toBe(lab.line('pgrep -x etcd').stdout);
+  expect(lab.line("ps -ef | awk '/[e]tcd/ {print $2}'").stdout).toBe(
+    lab.line('pgrep -x etcd').stdout,
+  );
   expect(lab.line('kill -0 $(pidof etcd) && pgrep -c etcd').stdout).toBe('3\n');
   lab.line("kill -STOP $(pgrep -f 'name etcd-1'); kill -9 $(pgrep -f 'name etcd-2')");
   expect(lab.sim.core.slots.map(({ life }) => life)).toEqual(['frozen', 'dead', 'up']);

@@ -8,6 +8,8 @@ import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 const FIRST_PID = 900_000;
 
 export const memberProcesses = (core: SimState): readonly MemberProcess[] =>
-  core.slots
-    .filter(isRunning)
-    .map(({ name, startedAs, config }) => ({ pid: String(FIRST_PID + startedAs), name, command: launchWords(config).join(' ') }));
+  core.slots.filter(isRunning).map(({ name, startedAs, config }) => ({
+    pid: String(FIRST_PID + startedAs),
+    name,
+    command: launchWords(config).join(' '),
+  }));

@@ -5,7 +5,8 @@ import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();
 const older = new ShellFixture({ profile: '3.4.23' });
-const ask = (words: string, at = lab): string => at.line(`curl -sw '%{http_code}' localhost:${words}`).stdout;
+const ask = (words: string, at = lab): string =>
+  at.line(`curl -sw '%{http_code}' localhost:${words}`).stdout;
 const LEARNER = 'etcdctl member add l --learner --peer-urls http://127.0.0.1:2480';
 for (const one of [lab, older])
   one.line(String.raw`etcdctl put a 1; etcdctl put a 2; etcdctl put a 3; curl localhost:2379/v3/lease/grant -d '{"ID":5,"TTL":100}'
@@ -16,7 +17,10 @@ it.each([
   ['{"Revision":3}', '{"header":{"revision":4},"hash":535221974,"compact_revision":-1}200'],
   ['{"revision":-1}', '{"header":{"revision":4},"hash":1084519789,"compact_revision":-1}200'],
   ['{"revision":99}', 'mvcc: required revision is a future revision\n400'],
-  ...['', '[]', '{} x', '{"revision":"2"}'].map((body) => [body, 'error unmarshalling request\n400']),
+  ...['', '[]', '{} x', '{"revision":"2"}'].map((body) => [
+    body,
+    'error unmarshalling request\n400',
+  ]),
 ])('the hash for %j', (body, answer) => {
   expect(ask(`2380/members/hashkv -XGET -d '${body}'`)).toBe(answer);
 });
@@ -29,7 +33,9 @@ it('from 3.5 on another cluster gets no hash', () => {
 
 it('the leader renews a lease and tells what is left', () => {
   expect(ask('2380/leases --data-binary @renew')).toBe('\x10\x05\x18\x64200');
-  expect(ask('2380/leases/internal --data-binary @left')).toBe('\n\b\n\0\x10\x05\x18\x63\x20\x64200');
+  expect(ask('2380/leases/internal --data-binary @left')).toBe(
+    '\n\b\n\0\x10\x05\x18\x63\x20\x64200',
+  );
   expect(ask('2380/leases/internal --data-binary @unknown')).toBe('lease not found\n404');
   expect(ask('2380/leases -XPOST')).toBe('lease not found\n404');
   expect(ask('2380/leases -d zzz')).toBe('error unmarshalling request\n400');
@@ -37,12 +43,17 @@ it('the leader renews a lease and tells what is left', () => {
 
 it('a learner is promoted by its decimal id once it runs, at any member', () => {
   const id = BigInt(`0x${lab.line(`${LEARNER} | awk 'NR == 1 {print $2}'`).stdout}`);
-  const promote = (who: bigint | string, port = 2380): string => ask(`${port}/members/promote/${who} -XPOST`);
+  const promote = (who: bigint | string, port = 2380): string =>
+    ask(`${port}/members/promote/${who} -XPOST`);
   expect(promote('abc')).toBe('member abc not found in cluster\n404');
   expect(promote(1n)).toBe('membership: ID not found\n404');
-  expect(promote(id)).toBe('etcdserver: can only promote a learner member which is in sync with leader\n412');
+  expect(promote(id)).toBe(
+    'etcdserver: can only promote a learner member which is in sync with leader\n412',
+  );
   lab.line('play start l; sleep 2');
-  expect(promote(id, 2480)).toContain(`{"id":${id},"peerURLs":["http://127.0.0.1:2480"],"name":"l"`);
+  expect(promote(id, 2480)).toContain(
+    `{"id":${id},"peerURLs":["http://127.0.0.1:2480"],"name":"l"`,
+  );
   expect(promote(id)).toBe('membership: can only promote a learner member\n412');
   expect(ask('2379/metrics')).toContain('etcd_server_learner_promote_successes 1\n');
   expect(ask('2480/leases --data-binary @renew')).toBe('not a primary lessor\n400');
@@ -62,18 +73,26 @@ it.each([
 
 it('a member that waits for the others answers already', () => {
   const at = new ShellFixture();
-  at.line('play kill all; etcd --name a --initial-cluster a=http://localhost:2380,b=http://localhost:2480 2> /dev/null & sleep 0.1');
-  expect(ask('2380/version -m 1', at)).toBe('{"etcdserver":"3.5.16","etcdcluster":"not_decided"}200');
+  at.line(
+    'play kill all; etcd --name a --initial-cluster a=http://localhost:2380,b=http://localhost:2480 2> /dev/null & sleep 0.1',
+  );
+  expect(ask('2380/version -m 1', at)).toBe(
+    '{"etcdserver":"3.5.16","etcdcluster":"not_decided"}200',
+  );
 });
 
 it('a follower knows that another is down: it adds no member and keeps those that run', () => {
   const at = new ShellFixture({ nodes: 3 });
   at.line('sleep 6');
   const [asked, down] = at.sim.core.slots.filter(({ status }) => status?.role !== 'leader');
-  at.line(`play kill ${down?.name}; sleep 0.2; export ETCDCTL_ENDPOINTS=${asked?.config.clientUrls[0]}`);
+  at.line(
+    `play kill ${down?.name}; sleep 0.2; export ETCDCTL_ENDPOINTS=${asked?.config.clientUrls[0]}`,
+  );
   const add = 'etcdctl member add n --peer-urls http://127.0.0.1:2680';
   for (const line of [add, `etcdctl member remove ${asked?.status?.id.toString(16)}`])
     expect(at.line(line).stderr).toBe('Error: etcdserver: unhealthy cluster\n');
-  expect(at.line('curl -s $ETCDCTL_ENDPOINTS/metrics | grep -c "^etcd_network_active_peers.* 0"').stdout).toBe('1\n');
+  expect(
+    at.line('curl -s $ETCDCTL_ENDPOINTS/metrics | grep -c "^etcd_network_active_peers.* 0"').stdout,
+  ).toBe('1\n');
   expect(at.line(`etcdctl member remove ${down?.status?.id.toString(16)} && ${add}`).code).toBe(0);
 });

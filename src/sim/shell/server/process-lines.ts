@@ -9,11 +9,17 @@ import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
 
 const DEFAULT_NAME =
   "it isn't recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name";
-const SINGLE_PORT = 'Running http and grpc server on single port. This is not recommended for production.';
+const SINGLE_PORT =
+  'Running http and grpc server on single port. This is not recommended for production.';
 
-const line = (level: ServerLine['level'], message: string, fields: ServerLine['fields'] = {}): ServerLine => ({ level, message, fields });
+const line = (
+  level: ServerLine['level'],
+  message: string,
+  fields: ServerLine['fields'] = {},
+): ServerLine => ({ level, message, fields });
 
-export const runningLine = (args: readonly string[]): ServerLine => line('info', 'Running: ', { args: ['etcd', ...args] });
+export const runningLine = (args: readonly string[]): ServerLine =>
+  line('info', 'Running: ', { args: ['etcd', ...args] });
 
 /** @param isKnown its data directory has a member */
 export function greeting(
@@ -29,22 +35,33 @@ export function greeting(
   const warnings = given.includes('listen-client-http-urls') ? [] : [line('warn', SINGLE_PORT)];
   if (isNewer && name === 'default') warnings.push(line('warn', DEFAULT_NAME, { name }));
   const lines = [...warnings, running];
-  if (!given.includes('data-dir')) lines.push(line('warn', "'data-dir' was empty; using default", { 'data-dir': dataDir }));
+  if (!given.includes('data-dir'))
+    lines.push(line('warn', "'data-dir' was empty; using default", { 'data-dir': dataDir }));
   const found = { 'data-dir': dataDir, 'dir-type': isKnown ? 'member' : 'empty' };
-  if (isKnown) lines.push(line('info', `server has ${isNewer ? 'already been' : 'been already'} initialized`, found));
+  if (isKnown)
+    lines.push(
+      line('info', `server has ${isNewer ? 'already been' : 'been already'} initialized`, found),
+    );
   else if (isNewer) lines.push(line('info', 'Initialize and start etcd server', found));
   return [...lines, ...warnings];
 }
 
-export function clientPortsClosed({ profile, listenClientUrls }: MemberConfig): readonly ServerLine[] {
+export function clientPortsClosed({
+  profile,
+  listenClientUrls,
+}: MemberConfig): readonly ServerLine[] {
   if (!isFrom(profile, '3.5')) return [];
   return listenClientUrls.flatMap((url) => {
     const closed = `accept tcp ${addressOf(url)}: use of closed network connection`;
     const kind = url.startsWith('https:') ? 'secure' : 'insecure';
     const errors = isFrom(profile, '3.6') ? ['http: Server closed', closed] : [];
     return [
-      ...['stopping', 'stopped'].map((verb) => line('warn', `${verb} ${kind} grpc server due to error`, { error: closed })),
-      ...errors.map((error) => line('error', 'setting up serving from embedded etcd failed.', { error })),
+      ...['stopping', 'stopped'].map((verb) =>
+        line('warn', `${verb} ${kind} grpc server due to error`, { error: closed }),
+      ),
+      ...errors.map((error) =>
+        line('error', 'setting up serving from embedded etcd failed.', { error }),
+      ),
     ];
   });
 }
@@ -53,9 +70,13 @@ export function memberStopped({ profile, listenPeerUrls }: MemberConfig): readon
   if (!isFrom(profile, '3.5')) return [];
   const monitors = isFrom(profile, '3.6') ? ['cluster', 'storage'] : [];
   return [
-    ...monitors.map((what) => line('info', `server has stopped; stopping ${what} version's monitor`)),
+    ...monitors.map((what) =>
+      line('info', `server has stopped; stopping ${what} version's monitor`),
+    ),
     ...listenPeerUrls.flatMap((url) =>
-      ['stopping', 'stopped'].map((verb) => line('info', `${verb} serving peer traffic`, { address: addressOf(url) })),
+      ['stopping', 'stopped'].map((verb) =>
+        line('info', `${verb} serving peer traffic`, { address: addressOf(url) }),
+      ),
     ),
   ];
 }

@@ -8,8 +8,12 @@ function freeLab(options: ConstructorParameters<typeof ShellFixture>[0] = {}): S
   return lab;
 }
 
-const CLUSTER = '--initial-cluster infra1=http://127.0.0.1:12380,infra2=http://127.0.0.1:22380,infra3=http://127.0.0.1:32380';
-const member = (i: number, more = `${CLUSTER} --initial-cluster-state new --initial-cluster-token tkn`): string =>
+const CLUSTER =
+  '--initial-cluster infra1=http://127.0.0.1:12380,infra2=http://127.0.0.1:22380,infra3=http://127.0.0.1:32380';
+const member = (
+  i: number,
+  more = `${CLUSTER} --initial-cluster-state new --initial-cluster-token tkn`,
+): string =>
   `etcd --name infra${i} --listen-client-urls http://127.0.0.1:${i}2379 --advertise-client-urls http://127.0.0.1:${i}2379 ` +
   `--listen-peer-urls http://127.0.0.1:${i}2380 --initial-advertise-peer-urls http://127.0.0.1:${i}2380 ${more}`;
 
@@ -19,7 +23,10 @@ describe('etcd in a shell', () => {
     const { run, printed } = lab.begin('etcd', undefined);
     lab.pass(3000);
     const lines = printed().stderr.trimEnd().split('\n');
-    const said = lines.map((line) => JSON.parse(line) as { readonly msg: string; readonly ts: string; readonly level: string }); // zap's lines
+    const said = lines.map(
+      (line) =>
+        JSON.parse(line) as { readonly msg: string; readonly ts: string; readonly level: string },
+    ); // zap's lines
     expect(said.map((line) => line.msg)).toEqual(
       expect.arrayContaining([
         'Running: ',
@@ -40,7 +47,9 @@ describe('etcd in a shell', () => {
     lab.session.signal(run, 'INT');
     lab.finish(run);
     expect(run.task.code).toBe(130);
-    expect(printed().stderr).toContain('"msg":"received signal; shutting down","signal":"interrupt"');
+    expect(printed().stderr).toContain(
+      '"msg":"received signal; shutting down","signal":"interrupt"',
+    );
     expect(lab.line('etcdctl --command-timeout=1s get a').code).toBe(1);
     const again = lab.begin('etcd --snapshot-count 5', undefined);
     lab.pass(3000);
@@ -53,19 +62,30 @@ describe('etcd in a shell', () => {
 
   it('three members by a script, one ended and started with other flags, a fourth added', () => {
     const lab = freeLab();
-    lab.line(`cat > start.sh <<'EOF'\n${[1, 2, 3].map((i) => `${member(i)} > infra${i}.log 2>&1 &`).join('\n')}\nEOF`);
+    lab.line(
+      `cat > start.sh <<'EOF'\n${[1, 2, 3].map((i) => `${member(i)} > infra${i}.log 2>&1 &`).join('\n')}\nEOF`,
+    );
     lab.line('. ./start.sh');
     lab.pass(3000);
     expect(lab.line('jobs | wc -l').stdout).toBe('3\n');
     const all = 'export ETCDCTL_ENDPOINTS=127.0.0.1:12379,127.0.0.1:22379,127.0.0.1:32379';
-    expect(lab.line(`${all}; etcdctl put k v; etcdctl endpoint health 2>&1 | grep -c 'is healthy'`).stdout).toBe('OK\n3\n');
+    expect(
+      lab.line(`${all}; etcdctl put k v; etcdctl endpoint health 2>&1 | grep -c 'is healthy'`)
+        .stdout,
+    ).toBe('OK\n3\n');
     expect(lab.line('grep -c "became follower" infra2.log').stdout).not.toBe('0\n');
     expect(lab.line('kill -2 %2; wait %2; echo $?').stdout).toBe('130\n');
-    expect(lab.line('grep -c "shutting down" infra2.log; etcdctl endpoint health 2>&1 | grep -c "is healthy"').stdout).toBe('1\n2\n');
+    expect(
+      lab.line(
+        'grep -c "shutting down" infra2.log; etcdctl endpoint health 2>&1 | grep -c "is healthy"',
+      ).stdout,
+    ).toBe('1\n2\n');
     lab.line('etcdctl put k w');
     lab.line(`${member(2)} --heartbeat-interval 200 --election-timeout 2000 >> infra2.log 2>&1 &`);
     lab.pass(3000);
-    expect(lab.line('ETCDCTL_ENDPOINTS=127.0.0.1:22379 etcdctl get k --print-value-only').stdout).toBe('w\n');
+    expect(
+      lab.line('ETCDCTL_ENDPOINTS=127.0.0.1:22379 etcdctl get k --print-value-only').stdout,
+    ).toBe('w\n');
     expect(lab.sim.core.slots.find((s) => s.name === 'infra2')?.config).toMatchObject({
       heartbeatMicros: 200_000,
       electionMicros: 2_000_000,
@@ -79,7 +99,9 @@ describe('etcd in a shell', () => {
     );
     lab.pass(3000);
     expect(
-      lab.line('etcdctl member list | grep -c started; ETCDCTL_ENDPOINTS=127.0.0.1:42379 etcdctl get k --print-value-only').stdout,
+      lab.line(
+        'etcdctl member list | grep -c started; ETCDCTL_ENDPOINTS=127.0.0.1:42379 etcdctl get k --print-value-only',
+      ).stdout,
     ).toBe('4\nw\n');
   });
 
@@ -88,7 +110,9 @@ describe('etcd in a shell', () => {
     const { stderr, code } = lab.line('etcd');
     expect(code).toBe(1);
     expect(stderr).toContain('"level":"fatal"');
-    expect(stderr).toContain('"msg":"discovery failed","error":"listen tcp 127.0.0.1:2380: bind: address already in use"');
+    expect(stderr).toContain(
+      '"msg":"discovery failed","error":"listen tcp 127.0.0.1:2380: bind: address already in use"',
+    );
     expect(stderr).toContain('# etcd-1 has that address here');
   });
 
@@ -102,15 +126,21 @@ describe('etcd in a shell', () => {
     lab.line('play wipe x1');
     const { code, stderr } = lab.line('etcd --name x1 --initial-cluster y=http://localhost:2380');
     expect(code).toBe(1);
-    expect(stderr).toContain(`couldn't find local name \\"x1\\" in the initial cluster configuration`);
+    expect(stderr).toContain(
+      `couldn't find local name \\"x1\\" in the initial cluster configuration`,
+    );
   });
 
   it('nohup lets it write nohup.out', () => {
     const lab = new ShellFixture({ nodes: 1 }, {}, 100);
     lab.line('play kill all');
-    lab.line('nohup ./etcd --data-dir ./data.etcd/ --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://0.0.0.0:2379 &');
+    lab.line(
+      'nohup ./etcd --data-dir ./data.etcd/ --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://0.0.0.0:2379 &',
+    );
     lab.pass(2000);
-    expect(lab.line('grep -c "ready to serve" nohup.out; ls data.etcd/member').stdout).toBe('1\nsnap\nwal\n');
+    expect(lab.line('grep -c "ready to serve" nohup.out; ls data.etcd/member').stdout).toBe(
+      '1\nsnap\nwal\n',
+    );
     expect(lab.line('etcdctl put a 1').stdout).toBe('OK\n');
   });
 
@@ -119,12 +149,16 @@ describe('etcd in a shell', () => {
     const { stderr, code } = lab.line(
       'docker run -d --name box quay.io/coreos/etcd /usr/local/bin/etcd --name s1 --data-dir /etcd-data --log-level info',
     );
-    expect(stderr).toBe('# there are no containers here: etcd runs beside this shell, its log is written to box.log\n');
+    expect(stderr).toBe(
+      '# there are no containers here: etcd runs beside this shell, its log is written to box.log\n',
+    );
     expect(code).toBe(0);
     lab.pass(2000);
-    expect(lab.line('docker exec box etcdctl put a 1; grep -c "ready to serve" box.log; ls /etcd-data/member').stdout).toBe(
-      'OK\n1\nsnap\nwal\n',
-    );
+    expect(
+      lab.line(
+        'docker exec box etcdctl put a 1; grep -c "ready to serve" box.log; ls /etcd-data/member',
+      ).stdout,
+    ).toBe('OK\n1\nsnap\nwal\n');
     expect(lab.line('kill %1; wait; grep -c terminated box.log').stdout).toBe('1\n');
   });
 
@@ -132,8 +166,12 @@ describe('etcd in a shell', () => {
     const lab = freeLab({ profile: '3.4.23' });
     const { printed } = lab.begin('etcd', undefined);
     lab.pass(2000);
-    expect(printed().stderr).toMatch(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6} I \| etcdserver: starting an etcd server/m);
-    expect(printed().stderr).toMatch(/^raft\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d INFO: 8e9e05c52164694d became leader at term 2$/m);
+    expect(printed().stderr).toMatch(
+      /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6} I \| etcdserver: starting an etcd server/m,
+    );
+    expect(printed().stderr).toMatch(
+      /^raft\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d INFO: 8e9e05c52164694d became leader at term 2$/m,
+    );
   });
 
   it('the log is no part of the run', () => {
@@ -156,10 +194,18 @@ describe('the command line of etcd', () => {
     ['etcd -name x --nope', 2, 'flag provided but not defined: -nope\n'],
     ['etcd --name', 2, 'flag needs an argument: -name\n'],
     ['etcd ---x', 2, 'bad flag syntax: ---x\n'],
-    ['etcd --heartbeat-interval=abc', 2, 'invalid value "abc" for flag -heartbeat-interval: parse error\n'],
+    [
+      'etcd --heartbeat-interval=abc',
+      2,
+      'invalid value "abc" for flag -heartbeat-interval: parse error\n',
+    ],
     ['etcd --snapshot-count=-1', 2, 'invalid value "-1" for flag -snapshot-count: parse error\n'],
     ['etcd --enable-v2=maybe', 2, 'invalid boolean value "maybe" for -enable-v2: parse error\n'],
-    ['etcd --initial-cluster-state bad', 2, 'invalid value "bad" for flag -initial-cluster-state: invalid value\n'],
+    [
+      'etcd --initial-cluster-state bad',
+      2,
+      'invalid value "bad" for flag -initial-cluster-state: invalid value\n',
+    ],
     [
       'etcd --listen-client-urls 127.0.0.1:26379',
       2,
@@ -172,20 +218,48 @@ describe('the command line of etcd', () => {
     ],
     ['etcd --pre-vote yes', 1, "'yes' is not a valid flag"],
     ['etcd --heartbeat-interval=0', 1, '--heartbeat-interval must be >0 (set to 0ms)'],
-    ['etcd --election-timeout=200', 1, '--election-timeout[200ms] should be at least as 5 times as --heartbeat-interval[100ms]'],
-    ['etcd --election-timeout=60000', 1, '--election-timeout[60000ms] is too long, and should be set less than 50000ms'],
-    ['etcd --listen-client-urls http://foo.bar:26379', 1, 'expected IP in URL for binding (http://foo.bar:26379)'],
+    [
+      'etcd --election-timeout=200',
+      1,
+      '--election-timeout[200ms] should be at least as 5 times as --heartbeat-interval[100ms]',
+    ],
+    [
+      'etcd --election-timeout=60000',
+      1,
+      '--election-timeout[60000ms] is too long, and should be set less than 50000ms',
+    ],
+    [
+      'etcd --listen-client-urls http://foo.bar:26379',
+      1,
+      'expected IP in URL for binding (http://foo.bar:26379)',
+    ],
     [
       'etcd --listen-client-urls http://127.0.0.1:26379',
       1,
       '--advertise-client-urls is required when --listen-client-urls is set explicitly',
     ],
     ['etcd --auto-compaction-mode=foo', 1, 'unknown auto-compaction-mode \\"foo\\"'],
-    ['etcd --auto-compaction-retention=foo', 1, 'error parsing CompactionRetention: time: invalid duration \\"foo\\"'],
-    ['etcd --initial-cluster a', 1, 'error setting up initial cluster: URL scheme must be http, https, unix, or unixs: '],
-    ['ETCD_HEARTBEAT_INTERVAL=x etcd', 1, 'invalid value \\"x\\" for ETCD_HEARTBEAT_INTERVAL: parse error'],
+    [
+      'etcd --auto-compaction-retention=foo',
+      1,
+      'error parsing CompactionRetention: time: invalid duration \\"foo\\"',
+    ],
+    [
+      'etcd --initial-cluster a',
+      1,
+      'error setting up initial cluster: URL scheme must be http, https, unix, or unixs: ',
+    ],
+    [
+      'ETCD_HEARTBEAT_INTERVAL=x etcd',
+      1,
+      'invalid value \\"x\\" for ETCD_HEARTBEAT_INTERVAL: parse error',
+    ],
     ['etcd --config-file none.yml', 1, 'open none.yml: no such file or directory'],
-    ['echo "name: [" > b.yml; etcd --config-file b.yml', 1, 'error converting YAML to JSON: yaml: line '],
+    [
+      'echo "name: [" > b.yml; etcd --config-file b.yml',
+      1,
+      'error converting YAML to JSON: yaml: line ',
+    ],
     [
       'echo "name: 5" > d.yml; etcd --config-file d.yml',
       1,
@@ -202,16 +276,40 @@ describe('the command line of etcd', () => {
       1,
       'cannot unmarshal number into Go struct field configYAML.Config.name',
     ],
-    ['echo "heartbeat-interval: 0" > e.yml; etcd --config-file e.yml', 1, '--heartbeat-interval must be >0 (set to 0ms)'],
+    [
+      'echo "heartbeat-interval: 0" > e.yml; etcd --config-file e.yml',
+      1,
+      '--heartbeat-interval must be >0 (set to 0ms)',
+    ],
     ['etcd --debug', 2, 'flag provided but not defined: -debug'],
     ['etcd --log-format json', 2, 'flag provided but not defined: -log-format'],
     ['etcd --rpc-timeout 1s', 2, 'flag provided but not defined: -rpc-timeout'],
-    ['etcd --discovery-fallback x', 2, 'invalid value "x" for flag -discovery-fallback: invalid value\n'],
+    [
+      'etcd --discovery-fallback x',
+      2,
+      'invalid value "x" for flag -discovery-fallback: invalid value\n',
+    ],
     ['etcd --tls-min-version 1.2', 1, '(must be one of: TLS1.2, TLS1.3)'],
-    ['etcd --tls-min-version TLS1.3 --tls-max-version TLS1.2', 1, 'min version (TLS1.3) is greater than max version (TLS1.2)'],
-    ['etcd --tls-min-version TLS1.3 --cipher-suites TLS_AES_128_GCM_SHA256', 1, 'cannot be configured when only TLS1.3 is enabled'],
-    ['etcd --listen-client-http-urls http://localhost:2379', 1, 'cannot bind both --client-listen-urls and --client-listen-http-urls'],
-    ['etcd --experimental-enable-lease-checkpoint-persist', 1, '-persist requires experimental-enable-lease-checkpoint"'],
+    [
+      'etcd --tls-min-version TLS1.3 --tls-max-version TLS1.2',
+      1,
+      'min version (TLS1.3) is greater than max version (TLS1.2)',
+    ],
+    [
+      'etcd --tls-min-version TLS1.3 --cipher-suites TLS_AES_128_GCM_SHA256',
+      1,
+      'cannot be configured when only TLS1.3 is enabled',
+    ],
+    [
+      'etcd --listen-client-http-urls http://localhost:2379',
+      1,
+      'cannot bind both --client-listen-urls and --client-listen-http-urls',
+    ],
+    [
+      'etcd --experimental-enable-lease-checkpoint-persist',
+      1,
+      '-persist requires experimental-enable-lease-checkpoint"',
+    ],
     ['etcd gateway start', 1, 'there are no proxies here'],
     [`etcd --name ${'x'.repeat(70)}`, 1, '--name: not a name'],
     ['etcd --name leader', 1, "cannot be a member's name here"],
@@ -230,7 +328,10 @@ describe('the command line of etcd', () => {
 
   it.each([
     ['etcd --version', 'etcd Version: 3.5.16\n'],
-    ['etcd --backend-bbolt-freelist-type map --raft-read-timeout 5s --raft-write-timeout 5s -vv --version', 'etcd Version: 3.5.16\n'],
+    [
+      'etcd --backend-bbolt-freelist-type map --raft-read-timeout 5s --raft-write-timeout 5s -vv --version',
+      'etcd Version: 3.5.16\n',
+    ],
     ['etcd -h', '--initial-cluster TEXT\n'],
   ])('%s', (line, text) => {
     expect(lab.line(line)).toMatchObject({ code: 0 });
@@ -253,8 +354,11 @@ describe('the command line of etcd', () => {
   ])('a member is started by %s', (_, line, config) => {
     const { run, printed } = lab.begin(line, undefined);
     lab.pass(500);
-    expect(lab.sim.core.slots.find((s) => s.config.name === config.name && s.life === 'up')?.config).toMatchObject(config);
-    if (config.name === 'c1') expect(printed().stderr).toContain('# etcd knows no bogus in a configuration file');
+    expect(
+      lab.sim.core.slots.find((s) => s.config.name === config.name && s.life === 'up')?.config,
+    ).toMatchObject(config);
+    if (config.name === 'c1')
+      expect(printed().stderr).toContain('# etcd knows no bogus in a configuration file');
     if (config.name === 'i1') expect(printed().stderr).toContain('# --logger: accepted');
     lab.session.signal(run, 'INT');
     lab.finish(run);
@@ -267,7 +371,9 @@ describe('the votes in a log', () => {
     lab.line('etcd 2> log &');
     lab.pass(3000);
     const lines = lab.line(`grep '"logger":"raft"' log`).stdout.trimEnd().split('\n');
-    const texts = lines.map((line) => (JSON.parse(line) as { readonly msg: string }).msg.replace(/^8e9e05c52164694d /, '')); // zap's line
+    const texts = lines.map((line) =>
+      (JSON.parse(line) as { readonly msg: string }).msg.replace(/^8e9e05c52164694d /, ''),
+    ); // zap's line
     return texts.filter((text) => /election at|candidate|votes|VoteResp|leader at/.test(text));
   };
 
@@ -283,6 +389,8 @@ describe('the votes in a log', () => {
   });
 
   it('one of 3.6 counts it like the others', () => {
-    expect(votes({ profile: '3.6' })).toContain('has received 1 MsgVoteResp votes and 0 vote rejections');
+    expect(votes({ profile: '3.6' })).toContain(
+      'has received 1 MsgVoteResp votes and 0 vote rejections',
+    );
   });
 });

@@ -23,12 +23,24 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import { launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { dataDirectory, filesOf } from '#sim/files/member-files.ts';
 import { isBegun, type SimMember } from '#sim/state/sim-member.ts';
-import { joined, joinFailure, joinWords, searchRecords, wordOf, type Search } from '#sim/shell/server/discovery.ts';
+import {
+  joined,
+  joinFailure,
+  joinWords,
+  searchRecords,
+  wordOf,
+  type Search,
+} from '#sim/shell/server/discovery.ts';
 import { logText, serverLine, type LogForm } from '#sim/shell/server/server-log.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { defaultClusterError, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
-import { clientPortsClosed, greeting, memberStopped, runningLine } from '#sim/shell/server/process-lines.ts';
+import {
+  clientPortsClosed,
+  greeting,
+  memberStopped,
+  runningLine,
+} from '#sim/shell/server/process-lines.ts';
 
 /** Log of one member that waits to be printed, bytes; the oldest of more is lost. */
 const LOG_BYTES_MAX = 4 * 1024 * 1024;
@@ -85,15 +97,23 @@ export class ServerJobs {
     const { outcome } = start;
     if (outcome.type === 'problem') {
       const { kind, message } = outcome.problem;
-      if (kind !== 'conflict' && newestRelease(this.#sim().core) !== '3.4.23') yield* this.#log(streams, runningLine(command.args));
+      if (kind !== 'conflict' && newestRelease(this.#sim().core) !== '3.4.23')
+        yield* this.#log(streams, runningLine(command.args));
       return yield* this.#refuse(streams, kind, message);
     }
     const given = outcome.flags;
     const isKnown = this.#isKnown(given);
-    const tolerated = isKnown || outcome.discovery !== undefined ? undefined : defaultClusterError(given);
+    const tolerated =
+      isKnown || outcome.discovery !== undefined ? undefined : defaultClusterError(given);
     if (tolerated !== undefined) yield* this.#say(streams, `# ${toleratedNote(tolerated)}`);
-    yield* this.#log(streams, ...greeting(command, given, newestRelease(this.#sim().core), isKnown));
-    const flags = outcome.discovery === undefined ? given : yield* this.#discover(streams, given, outcome.discovery, group);
+    yield* this.#log(
+      streams,
+      ...greeting(command, given, newestRelease(this.#sim().core), isKnown),
+    );
+    const flags =
+      outcome.discovery === undefined
+        ? given
+        : yield* this.#discover(streams, given, outcome.discovery, group);
     if (typeof flags === 'number') return flags;
     const shape = v.safeParse(launchFlagsSchema, flags);
     if (!shape.success) {
@@ -109,11 +129,18 @@ export class ServerJobs {
   }
 
   /** Finds the other members. A number is the exit code of a search that found none. */
-  *#discover(streams: Streams, flags: LaunchFlags, discovery: Discovery, group: TaskGroup): Task<LaunchFlags | number, JobWait> {
+  *#discover(
+    streams: Streams,
+    flags: LaunchFlags,
+    discovery: Discovery,
+    group: TaskGroup,
+  ): Task<LaunchFlags | number, JobWait> {
     if (this.#isKnown(flags)) {
       const fields = { 'wal-dir': `${flags.dataDir ?? ''}/member/wal` };
-      const message = 'discovery token is ignored since cluster already initialized; valid logs are found';
-      if (discovery.type === 'registry') yield* this.#log(streams, { level: 'warn', message, fields });
+      const message =
+        'discovery token is ignored since cluster already initialized; valid logs are found';
+      if (discovery.type === 'registry')
+        yield* this.#log(streams, { level: 'warn', message, fields });
       return flags;
     }
     const search =
@@ -128,13 +155,19 @@ export class ServerJobs {
   }
 
   /** Asks a registry, for as long as it takes until all are there. */
-  *#join(streams: Streams, flags: LaunchFlags, discovery: Registry, group: TaskGroup): Task<Search | number, JobWait> {
+  *#join(
+    streams: Streams,
+    flags: LaunchFlags,
+    discovery: Registry,
+    group: TaskGroup,
+  ): Task<Search | number, JobWait> {
     const said = this.#beside(joinWords(flags, discovery), group);
     for (let text = yield* readLine(said); text !== undefined; text = yield* readLine(said)) {
       const word = wordOf(text.text);
       if (word?.type === 'line') yield* this.#log(streams, word.line);
       if (word?.type === 'failed') return joinFailure(flags, discovery, word.message);
-      if (word?.type === 'cluster') return { type: 'found', lines: [], flags: joined(flags, discovery.token, word.text) };
+      if (word?.type === 'cluster')
+        return { type: 'found', lines: [], flags: joined(flags, discovery.token, word.text) };
     }
     return group.interrupted ?? SIGNAL_CODES.KILL;
   }
@@ -142,7 +175,10 @@ export class ServerJobs {
   #isKnown({ name, dataDir = `${name}.etcd` }: LaunchFlags): boolean {
     const { slots, files } = this.#sim().core;
     const directory = dataDirectory(dataDir);
-    return slots.some((slot) => slot.directories.includes(directory) && isBegun(slot)) || filesOf(files, directory) !== undefined;
+    return (
+      slots.some((slot) => slot.directories.includes(directory) && isBegun(slot)) ||
+      filesOf(files, directory) !== undefined
+    );
   }
 
   /** Has the world start it. A text says why it does not. */
@@ -156,9 +192,18 @@ export class ServerJobs {
       const result = this.#sim().submit(command);
       if (result.type === 'error') return result.message;
       yield { type: 'host', wait: { type: 'applied' } };
-      const slot = core.slots.find((s) => s.directories.includes(directory) && s.config.name === flags.name);
-      if (slot === undefined || slot.startedAs <= before) return checkCommand(core, command) ?? 'it was not started';
-      const attached: Attached = { incarnation: slot.incarnation, blocks: [], bytes: 0, signal: undefined, isTold: false };
+      const slot = core.slots.find(
+        (s) => s.directories.includes(directory) && s.config.name === flags.name,
+      );
+      if (slot === undefined || slot.startedAs <= before)
+        return checkCommand(core, command) ?? 'it was not started';
+      const attached: Attached = {
+        incarnation: slot.incarnation,
+        blocks: [],
+        bytes: 0,
+        signal: undefined,
+        isTold: false,
+      };
       for (const { actor, trace } of this.#early) if (actor === slot.actor) keep(attached, trace);
       this.#attached.set(slot.actor, attached);
       return slot;
@@ -175,16 +220,24 @@ export class ServerJobs {
     const process = `etcd ${slot.name} ${slot.incarnation}`;
     group.processes.set(process, (signal) => {
       attached.signal ??= signal;
-      this.#sim().submit({ type: 'kill', nodes: [slot.name], powerLoss: false, ...(signal === 'KILL' ? {} : { term: true }) });
+      this.#sim().submit({
+        type: 'kill',
+        nodes: [slot.name],
+        powerLoss: false,
+        ...(signal === 'KILL' ? {} : { term: true }),
+      });
     });
     // In a new world it is no more.
     const isHere = (): boolean => this.#sim().core.slots[slot.actor - 1] === slot;
-    const isOver = (): boolean => !isRunning(slot) || slot.incarnation !== attached.incarnation || !isHere();
-    const isAsked = (): boolean => attached.signal !== undefined && attached.signal !== 'KILL' && !attached.isTold;
+    const isOver = (): boolean =>
+      !isRunning(slot) || slot.incarnation !== attached.incarnation || !isHere();
+    const isAsked = (): boolean =>
+      attached.signal !== undefined && attached.signal !== 'KILL' && !attached.isTold;
     const isReady = (): boolean => attached.blocks.length > 0 || isAsked() || isOver();
     try {
       for (let isDone = false; !isDone;) {
-        if (!isReady()) yield { type: 'host', wait: { type: 'process', process, isReady, endless: true } };
+        if (!isReady())
+          yield { type: 'host', wait: { type: 'process', process, isReady, endless: true } };
         isDone = isOver(); // before what it said last is printed
         if (isAsked()) yield* this.#tellEnd(slot, attached, streams);
         yield* this.#writeLog(streams, this.#takeLog(slot, attached, streams));
@@ -200,8 +253,16 @@ export class ServerJobs {
   *#tellEnd(slot: SimMember, attached: Attached, streams: Streams): Task<void, JobWait> {
     attached.isTold = true;
     const signal = SIGNAL_NAMES[attached.signal ?? 'TERM'];
-    yield* this.#log(streams, { level: 'info', message: 'received signal; shutting down', fields: { signal } });
-    yield* this.#log(streams, { level: 'info', message: 'closing etcd server', fields: whoIs(slot.config) });
+    yield* this.#log(streams, {
+      level: 'info',
+      message: 'received signal; shutting down',
+      fields: { signal },
+    });
+    yield* this.#log(streams, {
+      level: 'info',
+      message: 'closing etcd server',
+      fields: whoIs(slot.config),
+    });
     yield* this.#log(streams, ...clientPortsClosed(slot.config));
   }
 
@@ -215,14 +276,23 @@ export class ServerJobs {
     const block = concatBytes(attached.blocks);
     attached.blocks = [];
     attached.bytes = 0;
-    return logText({ ...this.#formOf(slot), ...this.#styles.get(streams) }, block, slot.status?.id ?? NO_NODE);
+    return logText(
+      { ...this.#formOf(slot), ...this.#styles.get(streams) },
+      block,
+      slot.status?.id ?? NO_NODE,
+    );
   }
 
   /**
    * Its last lines and its exit code. Somebody else's kill is a SIGKILL; a member that was removed ends well, one that
    * cannot go on with 1.
    */
-  *#farewell(slot: SimMember, { signal }: Attached, streams: Streams, group: TaskGroup): Task<number, JobWait> {
+  *#farewell(
+    slot: SimMember,
+    { signal }: Attached,
+    streams: Streams,
+    group: TaskGroup,
+  ): Task<number, JobWait> {
     if (signal === undefined) {
       if (slot.life === 'dead' && slot.ended === 'removed') return 0;
       return slot.life === 'crashed' ? 1 : SIGNAL_CODES.KILL;
@@ -241,11 +311,19 @@ export class ServerJobs {
     if (taken !== null) {
       const fields = whoIs(flags);
       const urls = { 'listen-peer-urls': flags.listenPeerUrls ?? [] };
-      yield* this.#log(streams, { level: 'info', message: 'configuring peer listeners', fields: urls });
+      yield* this.#log(streams, {
+        level: 'info',
+        message: 'configuring peer listeners',
+        fields: urls,
+      });
       yield* this.#log(streams, { level: 'info', message: 'closing etcd server', fields });
       yield* this.#log(streams, { level: 'info', message: 'closed etcd server', fields });
     }
-    const code = yield* this.#refuse(streams, message.startsWith('--') ? 'verify' : 'fatal', taken?.[1] ?? message);
+    const code = yield* this.#refuse(
+      streams,
+      message.startsWith('--') ? 'verify' : 'fatal',
+      taken?.[1] ?? message,
+    );
     if (taken !== null)
       yield* this.#say(
         streams,
@@ -255,13 +333,17 @@ export class ServerJobs {
   }
 
   /** The certificates of a port cannot be used. */
-  *#refusePort(streams: Streams, { kind, message }: NonNullable<ReturnType<typeof portProblem>>): Task<number, JobWait> {
+  *#refusePort(
+    streams: Streams,
+    { kind, message }: NonNullable<ReturnType<typeof portProblem>>,
+  ): Task<number, JobWait> {
     const fields = { error: message };
     const line = kind === 'peer' ? 'creating peer listener failed' : 'registerGateway failed';
     yield* this.#log(streams, { level: 'error', message: line, fields });
     if (kind === 'peer') yield* this.#refuse(streams, 'fatal', message);
     else yield* this.#log(streams, { level: 'fatal', message: 'listener failed', fields });
-    if (message.startsWith('open ')) yield* this.#say(streams, '# `play certs` makes an authority and certificates\n');
+    if (message.startsWith('open '))
+      yield* this.#say(streams, '# `play certs` makes an authority and certificates\n');
     return 1;
   }
 
@@ -273,13 +355,21 @@ export class ServerJobs {
         streams,
         is34
           ? { level: 'fatal', message: conflictText(error), fields: {} }
-          : { level: 'fatal', message: `${conflictText()})`, fields: { 'environment-variable': error } },
+          : {
+              level: 'fatal',
+              message: `${conflictText()})`,
+              fields: { 'environment-variable': error },
+            },
       );
     else if (kind === 'verify')
       yield* this.#log(
         streams,
         is34
-          ? { level: 'error', message: `error verifying flags, ${error}. See 'etcd --help'.`, fields: {} }
+          ? {
+              level: 'error',
+              message: `error verifying flags, ${error}. See 'etcd --help'.`,
+              fields: {},
+            }
           : { level: 'warn', message: 'failed to verify flags', fields },
       );
     else if (is34) yield* this.#log(streams, { level: 'fatal', message: error, fields: {} });
@@ -307,13 +397,19 @@ export class ServerJobs {
 
   *#append(streams: Streams, path: string, text: string): Task<void, JobWait> {
     try {
-      yield* this.#write({ type: 'file', file: { path, name: path, exists: true, fresh: false } }, utf8(text));
+      yield* this.#write(
+        { type: 'file', file: { path, name: path, exists: true, fresh: false } },
+        utf8(text),
+      );
     } catch (error) {
       if (!(error instanceof WriteFailed)) throw error;
       const style = this.#styles.get(streams);
       const others = style?.outputs?.filter((output) => output !== path) ?? [];
       this.#styles.set(streams, { ...style, outputs: [...new Set([...others, 'stderr'])] });
-      yield* this.#say(streams, `# ${toleratedNote(`open ${error.message}`)}${others.includes('stderr') ? '' : text}`);
+      yield* this.#say(
+        streams,
+        `# ${toleratedNote(`open ${error.message}`)}${others.includes('stderr') ? '' : text}`,
+      );
     }
   }
 
@@ -326,10 +422,13 @@ export class ServerJobs {
 function keep(attached: Attached, block: Bytes): void {
   attached.blocks.push(block.slice());
   attached.bytes += block.length;
-  while (attached.bytes > LOG_BYTES_MAX && attached.blocks.length > 1) attached.bytes -= attached.blocks.shift()?.length ?? 0;
+  while (attached.bytes > LOG_BYTES_MAX && attached.blocks.length > 1)
+    attached.bytes -= attached.blocks.shift()?.length ?? 0;
 }
 
-const whoIs = (member: Pick<LaunchFlags, 'name' | 'dataDir' | 'peerUrls' | 'clientUrls'>): Readonly<Record<string, Serializable>> => ({
+const whoIs = (
+  member: Pick<LaunchFlags, 'name' | 'dataDir' | 'peerUrls' | 'clientUrls'>,
+): Readonly<Record<string, Serializable>> => ({
   name: member.name,
   'data-dir': member.dataDir ?? '',
   'advertise-peer-urls': member.peerUrls ?? [],
@@ -338,7 +437,9 @@ const whoIs = (member: Pick<LaunchFlags, 'name' | 'dataDir' | 'peerUrls' | 'clie
 
 /** etcd's name of the flag that a value of the launch came from, as far as names differ. */
 function flagOf(issue: v.BaseIssue<unknown>): string {
-  const [key = ''] = (issue.path ?? []).filter((step) => step.key !== 'settings').map((step) => String(step.key));
+  const [key = ''] = (issue.path ?? [])
+    .filter((step) => step.key !== 'settings')
+    .map((step) => String(step.key));
   const names: Readonly<Record<string, string>> = {
     peerUrls: 'initial-advertise-peer-urls',
     clientUrls: 'advertise-client-urls',
@@ -346,5 +447,8 @@ function flagOf(issue: v.BaseIssue<unknown>): string {
     electionMicros: 'election-timeout',
     quotaBackendBytes: 'quota-backend-bytes',
   };
-  return names[key] ?? key.replace(/(?:Micros|Bytes)$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  return (
+    names[key] ??
+    key.replace(/(?:Micros|Bytes)$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+  );
 }

@@ -29,8 +29,11 @@ interface Entry {
 }
 
 /** A line that no member wrote. @param at virtual µs */
-export const serverLine = (form: LogForm, at: number, { level, message, fields }: ServerLine): string =>
-  lineOf(form, at, { level, logger: '', message, fields });
+export const serverLine = (
+  form: LogForm,
+  at: number,
+  { level, message, fields }: ServerLine,
+): string => lineOf(form, at, { level, logger: '', message, fields });
 
 /** The lines of a block of a member's trace, `''` if it has none. @param id who the member is, for the core's lines */
 export function logText(form: LogForm, block: Bytes, id: NodeId): string {
@@ -41,12 +44,21 @@ export function logText(form: LogForm, block: Bytes, id: NodeId): string {
     if (event.type === 'log') {
       const fields = decodePlain(event.fields);
       const level = LOG_LEVELS[event.level] ?? 'info';
-      text += level === 'debug' ? '' : lineOf(form, event.at, { ...event, level, fields: isPlainRecord(fields) ? fields : {} });
+      text +=
+        level === 'debug'
+          ? ''
+          : lineOf(form, event.at, {
+              ...event,
+              level,
+              fields: isPlainRecord(fields) ? fields : {},
+            });
     } else if (event.type === 'raft') {
       const told = decodeEvent(event.event);
       const wasOwnVote = isOwnVote;
       isOwnVote = told.type === 'vote-received' && told.peer === id;
-      for (const one of isOld ? withOwnVote(told, id, isOwnVote || (wasOwnVote && told.type === 'votes-counted')) : [told]) {
+      for (const one of isOld
+        ? withOwnVote(told, id, isOwnVote || (wasOwnVote && told.type === 'votes-counted'))
+        : [told]) {
         const line = logLine(one, id);
         if (line !== undefined && line.level !== 'DEBUG')
           text += lineOf(form, event.at, {
@@ -80,22 +92,41 @@ const decimalVoters = (text: string): string =>
 
 const SEVERITIES = ['debug', 'info', 'warn', 'error', 'panic', 'fatal'];
 
-function lineOf({ profile, epochMillis, level: least = 'info', format }: LogForm, at: number, entry: Entry): string {
+function lineOf(
+  { profile, epochMillis, level: least = 'info', format }: LogForm,
+  at: number,
+  entry: Entry,
+): string {
   const { level, logger, message, fields } = entry;
   const { date, time } = stampOf(epochMillis, at);
   if (profile !== '3.4.23') {
     if (SEVERITIES.indexOf(level) < SEVERITIES.indexOf(least)) return '';
     if (format === 'console') {
       const pairs = Object.entries(fields).map(([name, value]) => `"${name}": ${jsonOf(value)}`);
-      const columns = [`${date}T${time}Z`, level, logger, message, pairs.length === 0 ? '' : `{${pairs.join(', ')}}`];
+      const columns = [
+        `${date}T${time}Z`,
+        level,
+        logger,
+        message,
+        pairs.length === 0 ? '' : `{${pairs.join(', ')}}`,
+      ];
       return `${columns.filter((column) => column !== '').join('\t')}\n`;
     }
-    const head = [`"level":"${level}"`, `"ts":"${date}T${time}Z"`, ...(logger === '' ? [] : [`"logger":"${logger}"`])];
-    const rest = Object.entries(fields).map(([name, value]) => `${JSON.stringify(name)}:${jsonOf(value)}`);
+    const head = [
+      `"level":"${level}"`,
+      `"ts":"${date}T${time}Z"`,
+      ...(logger === '' ? [] : [`"logger":"${logger}"`]),
+    ];
+    const rest = Object.entries(fields).map(
+      ([name, value]) => `${JSON.stringify(name)}:${jsonOf(value)}`,
+    );
     return `{${[...head, `"msg":${JSON.stringify(message)}`, ...rest].join(',')}}\n`;
   }
-  if (logger === 'raft') return `raft${date.replaceAll('-', '/')} ${time.slice(0, 8)} ${level.toUpperCase()}: ${message}\n`;
-  const rest = Object.entries(fields).map(([name, value]) => ` ${name}=${typeof value === 'string' ? value : jsonOf(value)}`);
+  if (logger === 'raft')
+    return `raft${date.replaceAll('-', '/')} ${time.slice(0, 8)} ${level.toUpperCase()}: ${message}\n`;
+  const rest = Object.entries(fields).map(
+    ([name, value]) => ` ${name}=${typeof value === 'string' ? value : jsonOf(value)}`,
+  );
   return `${date} ${time} ${LETTERS[level] ?? 'I'} | etcdserver: ${message}${rest.join('')}\n`;
 }
 
@@ -110,18 +141,27 @@ function jsonOf(value: Serializable): string {
   if (value instanceof Uint8Array) return JSON.stringify(toHex(value));
   if (Array.isArray(value)) return `[${value.map((item: Serializable) => jsonOf(item)).join(',')}]`;
   return `{${Object.entries(value)
-    .map(([name, item]: readonly [string, Serializable]) => `${JSON.stringify(name)}:${jsonOf(item)}`)
+    .map(
+      ([name, item]: readonly [string, Serializable]) => `${JSON.stringify(name)}:${jsonOf(item)}`,
+    )
     .join(',')}}`;
 }
 
 const DAY_MILLIS = 86_400_000;
 
 /** Virtual time as a date and a time of day with microseconds, in UTC. */
-function stampOf(epochMillis: number, at: number): { readonly date: string; readonly time: string } {
+function stampOf(
+  epochMillis: number,
+  at: number,
+): { readonly date: string; readonly time: string } {
   const millis = epochMillis + Math.floor(at / 1000);
   const { year, month, day } = civilDate(Math.floor(millis / DAY_MILLIS));
   const rest = millis % DAY_MILLIS;
-  const digits = (value: number, length: number): string => `${Math.floor(value)}`.padStart(length, '0');
+  const digits = (value: number, length: number): string =>
+    `${Math.floor(value)}`.padStart(length, '0');
   const seconds = `${digits(rest / 3_600_000, 2)}:${digits((rest / 60_000) % 60, 2)}:${digits((rest / 1000) % 60, 2)}`;
-  return { date: `${year}-${digits(month, 2)}-${digits(day, 2)}`, time: `${seconds}.${digits(rest % 1000, 3)}${digits(at % 1000, 3)}` };
+  return {
+    date: `${year}-${digits(month, 2)}-${digits(day, 2)}`,
+    time: `${seconds}.${digits(rest % 1000, 3)}${digits(at % 1000, 3)}`,
+  };
 }

@@ -14,10 +14,22 @@ import {
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { textOfBytes } from '#base/bytes.ts';
-import { exactly, group, leaf, printDone, printNames } from '#terminal/etcdctl/output/auth-answers.ts';
+import {
+  exactly,
+  group,
+  leaf,
+  printDone,
+  printNames,
+} from '#terminal/etcdctl/output/auth-answers.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
-import { field, outputFormat, printHeader, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
+import {
+  field,
+  outputFormat,
+  printHeader,
+  printMessage,
+  printRest,
+} from '#terminal/etcdctl/output/display.ts';
 import { printRole, roleCommand } from '#terminal/etcdctl/commands/role.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import {
@@ -42,7 +54,10 @@ function* authEnable(ctx: ScriptContext): Script {
   if (!result.ok && result.error.message === ERRORS.RootRoleNotExist.message) {
     // etcdctl gives the user root the role root by itself, but gives up if that role is there already.
     yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name: 'root' }));
-    yield* must(AuthService.UserGrantRole, AuthUserGrantRoleRequest.create({ user: 'root', role: 'root' }));
+    yield* must(
+      AuthService.UserGrantRole,
+      AuthUserGrantRoleRequest.create({ user: 'root', role: 'root' }),
+    );
     result = yield* call(AuthService.AuthEnable, {});
   }
   if (!result.ok) return fail(Exit.Error, errorText(result.error));
@@ -68,7 +83,8 @@ function* authStatus(ctx: ScriptContext): Script {
     printHeader(ctx, r.header);
     field(ctx, 'Enabled', r.enabled);
     field(ctx, 'AuthRevision', r.authRevision);
-  } else if (format === 'simple') ctx.stdout(`Authentication Status: ${r.enabled}\nAuthRevision: ${r.authRevision}\n`);
+  } else if (format === 'simple')
+    ctx.stdout(`Authentication Status: ${r.enabled}\nAuthRevision: ${r.authRevision}\n`);
   else printRest(ctx, format, 'etcdserverpb.AuthStatusResponse', r);
   return exit();
 }
@@ -101,7 +117,10 @@ function* userAdd(ctx: ScriptContext): Script {
     }
   }
   yield* connect(ctx);
-  const r = yield* must(AuthService.UserAdd, AuthUserAddRequest.create({ name, password, options: { noPassword } }));
+  const r = yield* must(
+    AuthService.UserAdd,
+    AuthUserAddRequest.create({ name, password, options: { noPassword } }),
+  );
   printDone(ctx, 'AuthUserAddResponse', r, `User ${name} created`);
   return exit();
 }
@@ -129,7 +148,8 @@ function* userGet(ctx: ScriptContext): Script {
       ctx.stdout('\n');
       printRole(ctx, role, yield* must(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
     }
-  } else if (format === 'simple') ctx.stdout(`User: ${name}\nRoles:${r.roles.map((role) => ` ${role}`).join('')}\n`);
+  } else if (format === 'simple')
+    ctx.stdout(`User: ${name}\nRoles:${r.roles.map((role) => ` ${role}`).join('')}\n`);
   else if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthUserGetResponse', r);
   else printRest(ctx, format, 'etcdserverpb.AuthUserGetResponse', r);
   return exit();
@@ -150,14 +170,21 @@ function* userPasswd(ctx: ScriptContext): Script {
   printDone(
     ctx,
     'AuthUserChangePasswordResponse',
-    yield* must(AuthService.UserChangePassword, AuthUserChangePasswordRequest.create({ name, password })),
+    yield* must(
+      AuthService.UserChangePassword,
+      AuthUserChangePasswordRequest.create({ name, password }),
+    ),
     'Password updated',
   );
   return exit();
 }
 
 function* userGrantRole(ctx: ScriptContext): Script {
-  const [user = '', role = ''] = exactly(ctx, 2, 'user grant command requires user name and role name as its argument');
+  const [user = '', role = ''] = exactly(
+    ctx,
+    2,
+    'user grant command requires user name and role name as its argument',
+  );
   yield* connect(ctx);
   printDone(
     ctx,
@@ -169,7 +196,11 @@ function* userGrantRole(ctx: ScriptContext): Script {
 }
 
 function* userRevokeRole(ctx: ScriptContext): Script {
-  const [name = '', role = ''] = exactly(ctx, 2, 'user revoke-role requires user name and role name as its argument');
+  const [name = '', role = ''] = exactly(
+    ctx,
+    2,
+    'user revoke-role requires user name and role name as its argument',
+  );
   yield* connect(ctx);
   printDone(
     ctx,
@@ -201,7 +232,12 @@ export const authCommands = (newer: boolean): readonly Command[] => [
     ]),
     leaf('delete', '<user name>', 'Deletes a user', userDelete),
     leaf('get', '<user name> [options]', 'Shows a user', userGet, [
-      { name: 'detail', type: 'bool', fallback: 'false', usage: 'with the permissions of the roles' },
+      {
+        name: 'detail',
+        type: 'bool',
+        fallback: 'false',
+        usage: 'with the permissions of the roles',
+      },
     ]),
     leaf('grant-role', '<user name> <role name>', 'Gives a role to a user', userGrantRole),
     leaf('list', '', 'Lists the users', userList),

@@ -7,8 +7,18 @@ import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 
 const flags = (prefix: string): readonly FlagSpec[] => [
   { name: 'auto-compact', type: 'bool', fallback: 'false', usage: 'compact the store afterwards' },
-  { name: 'auto-defrag', type: 'bool', fallback: 'false', usage: 'defragment the members afterwards' },
-  { name: 'load', type: 'string', fallback: 's', usage: 's (small), m (medium), l (large) or xl (xLarge)' },
+  {
+    name: 'auto-defrag',
+    type: 'bool',
+    fallback: 'false',
+    usage: 'defragment the members afterwards',
+  },
+  {
+    name: 'load',
+    type: 'string',
+    fallback: 's',
+    usage: 's (small), m (medium), l (large) or xl (xLarge)',
+  },
   { name: 'prefix', type: 'string', fallback: prefix, usage: 'where its keys go' },
 ];
 

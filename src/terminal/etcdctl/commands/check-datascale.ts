@@ -75,7 +75,10 @@ function* memoryOf(ctx: ScriptContext): Generator<IoRequest, number, IoResult> {
     const text = answer.outcome.type === 'response' ? fromUtf8(answer.outcome.body) : '';
     const found = /^process_resident_memory_bytes (\S+)$/m.exec(text)?.[1];
     return found === undefined
-      ? fail(Exit.Error, 'FAIL: Could not read process_resident_memory_bytes before the put operations.')
+      ? fail(
+          Exit.Error,
+          'FAIL: Could not read process_resident_memory_bytes before the put operations.',
+        )
       : Number(found);
   }
 }
@@ -83,17 +86,32 @@ function* memoryOf(ctx: ScriptContext): Generator<IoRequest, number, IoResult> {
 export function* datascale(ctx: ScriptContext): Script {
   const { keys, clients } = scaleOf(ctx);
   if (keys > KEYS_MAX)
-    fail(Exit.Error, `${keys} keys of a kilobyte are more than the playground holds in memory: --load=s can be run here`);
+    fail(
+      Exit.Error,
+      `${keys} keys of a kilobyte are more than the playground holds in memory: --load=s can be run here`,
+    );
   yield* connect(ctx);
   const prefix = flagString(ctx, 'prefix');
   const key = utf8(prefix);
-  const found = yield* must(KVService.Range, RangeRequest.create({ key, rangeEnd: prefixEnd(key), limit: 1n, keysOnly: true }));
-  if (found.kvs.length > 0) fail(Exit.InvalidInput, `prefix "${prefix}" has keys. Delete with etcdctl del --prefix ${prefix} first.`);
+  const found = yield* must(
+    KVService.Range,
+    RangeRequest.create({ key, rangeEnd: prefixEnd(key), limit: 1n, keysOnly: true }),
+  );
+  if (found.kvs.length > 0)
+    fail(
+      Exit.InvalidInput,
+      `prefix "${prefix}" has keys. Delete with etcdctl del --prefix ${prefix} first.`,
+    );
   const before = yield* memoryOf(ctx);
-  ctx.stdout(`Start data scale check for work load [${keys} key-value pairs, 1024 bytes per key-value, ${clients} concurrent clients].\n`);
+  ctx.stdout(
+    `Start data scale check for work load [${keys} key-value pairs, 1024 bytes per key-value, ${clients} concurrent clients].\n`,
+  );
   showBar(ctx, 0, keys, 0);
   ctx.timer(BAR_TIMER, BAR_MICROS);
-  return enterPhase('check datascale run', sendDue(ctx, { sent: 0, done: 0, ticks: 0, before, errors: {} }));
+  return enterPhase(
+    'check datascale run',
+    sendDue(ctx, { sent: 0, done: 0, ticks: 0, before, errors: {} }),
+  );
 }
 
 /** Every client writes one key after the other. */
@@ -103,7 +121,11 @@ function sendDue(ctx: ScriptContext, data: Writing): Writing {
   while (sent < keys && sent - data.done < clients) {
     sent++;
     const key = utf8(flagString(ctx, 'prefix') + String(sent).padStart(KEY_DIGITS, '0'));
-    ctx.call(sent, KVService.Put.path, PutRequest.encode(PutRequest.create({ key, value: VALUE })).finish());
+    ctx.call(
+      sent,
+      KVService.Put.path,
+      PutRequest.encode(PutRequest.create({ key, value: VALUE })).finish(),
+    );
   }
   return { ...data, sent };
 }
@@ -122,7 +144,8 @@ export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
   if (event.type === 'called') {
     const { error } = event.answer;
     const text = error === undefined ? '' : errorText(error);
-    const errors = text === '' ? data.errors : { ...data.errors, [text]: (data.errors[text] ?? 0) + 1 };
+    const errors =
+      text === '' ? data.errors : { ...data.errors, [text]: (data.errors[text] ?? 0) + 1 };
     next = sendDue(ctx, { ...data, done: data.done + 1, errors });
   }
   if (next.done < keys) return enterPhase('check datascale run', next);
@@ -133,9 +156,13 @@ export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
   yield* cleanUp(ctx);
   const failures = Object.entries(next.errors);
   if (failures.length > 0) {
-    ctx.stdout(`FAIL: too many errors\n${failures.map(([text, n]) => `FAIL: ERROR(${text}) -> ${n}\n`).join('')}`);
+    ctx.stdout(
+      `FAIL: too many errors\n${failures.map(([text, n]) => `FAIL: ERROR(${text}) -> ${n}\n`).join('')}`,
+    );
     return exit(Exit.Error);
   }
-  ctx.stdout(`PASS: Approximate system memory used : ${((after - next.before) / MEBIBYTE).toFixed(2)} MB.\n`);
+  ctx.stdout(
+    `PASS: Approximate system memory used : ${((after - next.before) / MEBIBYTE).toFixed(2)} MB.\n`,
+  );
   return exit();
 }

@@ -12,13 +12,18 @@ const header = { clusterId: 1n, memberId: 2n, revision: 5n, raftTerm: 2n };
 const cluster =
   (put: () => Answer): Handler =>
   (_, method) => {
-    if (method === KVService.Range.path) return ok(KVService.Range, RangeResponse.create({ header }));
-    if (method === KVService.DeleteRange.path) return ok(KVService.DeleteRange, DeleteRangeResponse.create({ header, deleted: 1n }));
+    if (method === KVService.Range.path)
+      return ok(KVService.Range, RangeResponse.create({ header }));
+    if (method === KVService.DeleteRange.path)
+      return ok(KVService.DeleteRange, DeleteRangeResponse.create({ header, deleted: 1n }));
     return method === KVService.Put.path ? put() : { type: 'silence' };
   };
 const answered = (): Answer => ok(KVService.Put, PutResponse.create({ header }));
 const run = (line: string, handler: Handler = cluster(answered)): ScriptedRun =>
-  new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, { profile: '3.4.23', encodeEvery: 500 }).settle();
+  new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, {
+    profile: '3.4.23',
+    encodeEvery: 500,
+  }).settle();
 const lastLines = (r: ScriptedRun): string => r.stdout.slice(r.stdout.indexOf('\n') + 1);
 
 describe('check perf', () => {
@@ -39,13 +44,18 @@ describe('check perf', () => {
     expect(r.calls.filter((c) => c.endsWith(' Put'))).toHaveLength(50);
     r.pass(70_000_000);
     expect(r.code).toBe(1);
-    expect(lastLines(r)).toContain('FAIL: too many errors\nFAIL: ERROR(context deadline exceeded) -> ');
+    expect(lastLines(r)).toContain(
+      'FAIL: too many errors\nFAIL: ERROR(context deadline exceeded) -> ',
+    );
     expect(lastLines(r)).toContain('FAIL: Throughput too low: 1 writes/s\n');
     expect(lastLines(r)).toMatch(/FAIL\n$/);
   });
   test('a prefix that has keys is left alone', () => {
     const full: Handler = () =>
-      ok(KVService.Range, RangeResponse.create({ header, kvs: [KeyValue.create({ key: utf8('/p/1') })], count: 1n }));
+      ok(
+        KVService.Range,
+        RangeResponse.create({ header, kvs: [KeyValue.create({ key: utf8('/p/1') })], count: 1n }),
+      );
     const r = run('check perf --prefix /p/', full);
     expect([r.code, r.stderr, r.calls]).toEqual([
       3,

@@ -3,7 +3,13 @@
  * what it measures.
  */
 
-import { CompactionRequest, DefragmentRequest, DeleteRangeRequest, PutRequest, RangeRequest } from '#etcd/api/gen/rpc.ts';
+import {
+  CompactionRequest,
+  DefragmentRequest,
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+} from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -38,7 +44,12 @@ const LOADS: Readonly<Record<string, Load>> = {
   l: { limit: 8000, clients: 500 },
   xl: { limit: 15000, clients: 1000 },
 };
-const NAMES: Readonly<Record<string, string>> = { small: 's', medium: 'm', large: 'l', xLarge: 'xl' };
+const NAMES: Readonly<Record<string, string>> = {
+  small: 's',
+  medium: 'm',
+  large: 'l',
+  xLarge: 'xl',
+};
 /** A minute of more is hundreds of megabytes, which a tab does not hold. */
 const LIMIT_MAX = 1000;
 
@@ -84,9 +95,15 @@ export function* perf(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const prefix = flagString(ctx, 'prefix');
   const key = utf8(prefix);
-  const found = yield* must(KVService.Range, RangeRequest.create({ key, rangeEnd: prefixEnd(key), limit: 1n, keysOnly: true }));
+  const found = yield* must(
+    KVService.Range,
+    RangeRequest.create({ key, rangeEnd: prefixEnd(key), limit: 1n, keysOnly: true }),
+  );
   if (found.kvs.length > 0)
-    fail(Exit.InvalidInput, `prefix ${goQuote(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first.`);
+    fail(
+      Exit.InvalidInput,
+      `prefix ${goQuote(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first.`,
+    );
   ctx.timer(TICK_TIMER, 1e6 / TICKS_PER_SECOND);
   showBar(ctx, 0, SECONDS);
   return enterPhase('check perf run', {
@@ -103,14 +120,20 @@ export function* perf(ctx: ScriptContext): Script {
 
 /** The nth put; its key is new. */
 const putOf = (prefix: string, n: number): Uint8Array =>
-  PutRequest.encode(PutRequest.create({ key: utf8(prefix + String(n).padStart(KEY_BYTES, '0')), value: VALUE })).finish();
+  PutRequest.encode(
+    PutRequest.create({ key: utf8(prefix + String(n).padStart(KEY_BYTES, '0')), value: VALUE }),
+  ).finish();
 
 /** Sends what is due; no client sends before its last put is answered. */
 function sendDue(ctx: ScriptContext, m: Measure): Measure {
   const { limit, clients } = loadOf(ctx);
   if (m.tick >= SECONDS * TICKS_PER_SECOND) return m;
-  const due = Math.min(Math.floor(((m.tick + 1) * limit) / TICKS_PER_SECOND) - m.sent, clients - m.inFlight);
-  for (let i = 1; i <= due; i++) ctx.call(m.sent + i, KVService.Put.path, putOf(flagString(ctx, 'prefix'), m.sent + i));
+  const due = Math.min(
+    Math.floor(((m.tick + 1) * limit) / TICKS_PER_SECOND) - m.sent,
+    clients - m.inFlight,
+  );
+  for (let i = 1; i <= due; i++)
+    ctx.call(m.sent + i, KVService.Put.path, putOf(flagString(ctx, 'prefix'), m.sent + i));
   return due <= 0 ? m : { ...m, sent: m.sent + due, inFlight: m.inFlight + due };
 }
 
@@ -118,7 +141,11 @@ function tookOne(m: Measure, event: Extract<IoResult, { readonly type: 'called' 
   const { error, tookMicros } = event.answer;
   if (error !== undefined) {
     const text = errorText(error);
-    return { ...m, inFlight: m.inFlight - 1, errors: { ...m.errors, [text]: (m.errors[text] ?? 0) + 1 } };
+    return {
+      ...m,
+      inFlight: m.inFlight - 1,
+      errors: { ...m.errors, [text]: (m.errors[text] ?? 0) + 1 },
+    };
   }
   const took = tookMicros / 1e6;
   return {
@@ -152,7 +179,10 @@ export function* perfRun(ctx: ScriptContext, data: Serializable): Script {
 /** Deletes what was written and, if wished, gives its space back. */
 export function* cleanUp(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   const key = utf8(flagString(ctx, 'prefix'));
-  const deleted = yield* must(KVService.DeleteRange, DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) }));
+  const deleted = yield* must(
+    KVService.DeleteRange,
+    DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) }),
+  );
   const revision = deleted.header?.revision ?? 0n;
   if (flagBool(ctx, 'auto-compact')) {
     ctx.stdout(`Compacting with revision ${revision}\n`);
@@ -173,7 +203,11 @@ function verdict(ctx: ScriptContext, m: Measure): PhaseResult {
   const stddev = m.done === 0 ? 0 : Math.sqrt(Math.max(0, m.squares / m.done - mean * mean));
   const lines: string[] = [];
   const failures = Object.entries(m.errors);
-  if (failures.length > 0) lines.push('FAIL: too many errors', ...failures.map(([text, n]) => `FAIL: ERROR(${text}) -> ${n}`));
+  if (failures.length > 0)
+    lines.push(
+      'FAIL: too many errors',
+      ...failures.map(([text, n]) => `FAIL: ERROR(${text}) -> ${n}`),
+    );
   const judge = (good: boolean, pass: string, failed: string): boolean => {
     lines.push(good ? `PASS: ${pass}` : failed);
     return good;
@@ -181,13 +215,21 @@ function verdict(ctx: ScriptContext, m: Measure): PhaseResult {
   const writes = Math.floor(rate) + 1;
   const results = [
     failures.length === 0,
-    judge(rate / loadOf(ctx).limit > RATE_MIN, `Throughput is ${writes} writes/s`, `FAIL: Throughput too low: ${writes} writes/s`),
+    judge(
+      rate / loadOf(ctx).limit > RATE_MIN,
+      `Throughput is ${writes} writes/s`,
+      `FAIL: Throughput too low: ${writes} writes/s`,
+    ),
     judge(
       m.slowest <= SLOWEST_SECONDS_MAX,
       `Slowest request took ${m.slowest.toFixed(6)}s`,
       `Slowest request took too long: ${m.slowest.toFixed(6)}s`,
     ),
-    judge(stddev <= STDDEV_SECONDS_MAX, `Stddev is ${stddev.toFixed(6)}s`, `Stddev too high: ${stddev.toFixed(6)}s`),
+    judge(
+      stddev <= STDDEV_SECONDS_MAX,
+      `Stddev is ${stddev.toFixed(6)}s`,
+      `Stddev too high: ${stddev.toFixed(6)}s`,
+    ),
   ];
   const good = results.every(Boolean);
   ctx.stdout([...lines, good ? 'PASS' : 'FAIL', ''].join('\n'));

@@ -16,11 +16,29 @@ import { goQuote } from '#base/text/go-quote.ts';
 import { isFrom } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
-import { field, outputFormat, printHeader, printJson, printMessage, printRest, idField } from '#terminal/etcdctl/output/display.ts';
+import {
+  field,
+  outputFormat,
+  printHeader,
+  printJson,
+  printMessage,
+  printRest,
+  idField,
+} from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { hexId, jsonObject, type Json } from '#terminal/etcdctl/output/go-text.ts';
 import { urlProblem } from '#base/text/member-urls.ts';
-import { exit, Exit, fail, flagBool, flagList, flagString, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  flagList,
+  flagString,
+  must,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import { table } from '#terminal/etcdctl/output/table.ts';
 
 const HEADER = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'];
@@ -37,14 +55,16 @@ const memberRow = (m: Member): readonly string[] => [
 function* list(ctx: ScriptContext): Script {
   const consistency = isFrom(ctx.start.profile, '3.6') ? flagString(ctx, 'consistency') : 'l';
   // etcdctl names get's flag here, and its default.
-  if (consistency !== 'l' && consistency !== 's') fail(Exit.BadFeature, 'unknown consistency flag "l"');
+  if (consistency !== 'l' && consistency !== 's')
+    fail(Exit.BadFeature, 'unknown consistency flag "l"');
   yield* connect(ctx);
   const linearizable = ctx.start.profile !== '3.4.23' && consistency === 'l';
   const r = yield* must(ClusterService.MemberList, MemberListRequest.create({ linearizable }));
   const format = outputFormat(ctx);
   if (format === 'simple') for (const m of r.members) ctx.stdout(`${memberRow(m).join(', ')}\n`);
   else if (format === 'table') ctx.stdout(table(HEADER, r.members.map(memberRow)));
-  else if (format === 'json' && flagBool(ctx, 'hex') && ctx.start.profile !== '3.4.23') printJson(ctx, hexMembersJson(ctx, r));
+  else if (format === 'json' && flagBool(ctx, 'hex') && ctx.start.profile !== '3.4.23')
+    printJson(ctx, hexMembersJson(ctx, r));
   else if (format === 'json') printMessage(ctx, 'etcdserverpb.MemberListResponse', r);
   else if (format === 'fields') {
     printHeader(ctx, r.header);
@@ -78,7 +98,14 @@ function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListRespo
     ],
     [
       'members',
-      members.map((m) => jsonObject(['ID', hexId(m.ID)], ['name', m.name], ['peerURLs', orNull(m.peerURLs)], [urls, orNull(m.clientURLs)])),
+      members.map((m) =>
+        jsonObject(
+          ['ID', hexId(m.ID)],
+          ['name', m.name],
+          ['peerURLs', orNull(m.peerURLs)],
+          [urls, orNull(m.clientURLs)],
+        ),
+      ),
     ],
   );
 }
@@ -98,9 +125,12 @@ function checkUrls(urls: readonly string[]): readonly string[] {
 
 function memberId(ctx: ScriptContext): bigint {
   const [text] = ctx.args;
-  if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'member ID is not provided');
+  if (text === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'member ID is not provided');
   const id = parseGoInt(text, 16, 'uint64');
-  return id.type === 'ok' ? id.value : fail(Exit.BadArgs, `bad member ID arg (${id.message}), expecting ID in Hex`);
+  return id.type === 'ok'
+    ? id.value
+    : fail(Exit.BadArgs, `bad member ID arg (${id.message}), expecting ID in Hex`);
 }
 
 const padId = (id: bigint): string => id.toString(16).padStart(16, ' ');
@@ -109,23 +139,32 @@ function* add(ctx: ScriptContext): Script {
   const [name] = ctx.args;
   if (name === undefined) return fail(Exit.BadArgs, 'member name not provided');
   if (ctx.args.length > 1) {
-    const hint = ctx.args.length === 2 && /^https?:\/\//.test(ctx.args[1] ?? '') ? `, did you mean --peer-urls=${ctx.args[1] ?? ''}` : '';
+    const hint =
+      ctx.args.length === 2 && /^https?:\/\//.test(ctx.args[1] ?? '')
+        ? `, did you mean --peer-urls=${ctx.args[1] ?? ''}`
+        : '';
     return fail(Exit.BadArgs, `too many arguments${hint}`);
   }
   const urls = flagList(ctx, 'peer-urls');
   if (urls.length === 0) return fail(Exit.BadArgs, 'member peer urls not provided');
   const peerURLs = checkUrls(urls);
   yield* connect(ctx);
-  const r = yield* must(ClusterService.MemberAdd, MemberAddRequest.create({ peerURLs, isLearner: flagBool(ctx, 'learner') }));
+  const r = yield* must(
+    ClusterService.MemberAdd,
+    MemberAddRequest.create({ peerURLs, isLearner: flagBool(ctx, 'learner') }),
+  );
   const added = r.member?.ID ?? 0n;
   const format = outputFormat(ctx);
   if (format !== 'simple') {
     printChange(ctx, 'etcdserverpb.MemberAddResponse', r, '');
     return exit();
   }
-  const how = flagBool(ctx, 'learner') && isFrom(ctx.start.profile, '3.6') ? 'added as learner' : 'added';
+  const how =
+    flagBool(ctx, 'learner') && isFrom(ctx.start.profile, '3.6') ? 'added as learner' : 'added';
   ctx.stdout(`Member ${padId(added)} ${how} to cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
-  const cluster = r.members.flatMap((m) => m.peerURLs.map((u) => `${m.ID === added ? name : m.name}=${u}`));
+  const cluster = r.members.flatMap((m) =>
+    m.peerURLs.map((u) => `${m.ID === added ? name : m.name}=${u}`),
+  );
   ctx.stdout(
     `\nETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${cluster.join(',')}"\nETCD_INITIAL_ADVERTISE_PEER_URLS="${r.member?.peerURLs.join(',') ?? ''}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`,
   );
@@ -151,8 +190,16 @@ function* update(ctx: ScriptContext): Script {
   if (urls.length === 0) return fail(Exit.BadArgs, 'member peer urls not provided');
   yield* connect(ctx);
   checkUrls(urls);
-  const r = yield* must(ClusterService.MemberUpdate, MemberUpdateRequest.create({ ID, peerURLs: urls }));
-  printChange(ctx, 'etcdserverpb.MemberUpdateResponse', r, `Member ${padId(ID)} updated in cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
+  const r = yield* must(
+    ClusterService.MemberUpdate,
+    MemberUpdateRequest.create({ ID, peerURLs: urls }),
+  );
+  printChange(
+    ctx,
+    'etcdserverpb.MemberUpdateResponse',
+    r,
+    `Member ${padId(ID)} updated in cluster ${padId(r.header?.clusterId ?? 0n)}\n`,
+  );
   return exit();
 }
 
@@ -171,7 +218,8 @@ function* promote(ctx: ScriptContext): Script {
 
 function* moveLeader(ctx: ScriptContext): Script {
   const [text] = ctx.args;
-  if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'move-leader command needs 1 argument');
+  if (text === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'move-leader command needs 1 argument');
   const target = parseGoInt(text, 16, 'uint64');
   if (target.type === 'error') return fail(Exit.BadArgs, target.message);
   yield* connect(ctx);
@@ -181,9 +229,14 @@ function* moveLeader(ctx: ScriptContext): Script {
     const status = yield* must(MaintenanceService.Status, StatusRequest.create(), endpoint);
     const leader = status.header?.memberId ?? 0n;
     if (leader !== status.leader) continue;
-    const r = yield* must(MaintenanceService.MoveLeader, MoveLeaderRequest.create({ targetID: target.value }), endpoint);
+    const r = yield* must(
+      MaintenanceService.MoveLeader,
+      MoveLeaderRequest.create({ targetID: target.value }),
+      endpoint,
+    );
     const format = outputFormat(ctx);
-    if (format === 'simple') ctx.stdout(`Leadership transferred from ${hexId(leader)} to ${hexId(target.value)}\n`);
+    if (format === 'simple')
+      ctx.stdout(`Leadership transferred from ${hexId(leader)} to ${hexId(target.value)}\n`);
     else if (format === 'json') printMessage(ctx, 'etcdserverpb.MoveLeaderResponse', r);
     else printRest(ctx, format, 'etcdserverpb.MoveLeaderResponse', r);
     return exit();
@@ -191,9 +244,19 @@ function* moveLeader(ctx: ScriptContext): Script {
   return fail(Exit.BadArgs, `no leader endpoint given at [${ctx.endpoints.join(' ')}]`);
 }
 
-const PEER_URLS = { name: 'peer-urls', type: 'strings', fallback: '', usage: 'comma-separated peer URLs of the member' } as const;
+const PEER_URLS = {
+  name: 'peer-urls',
+  type: 'strings',
+  fallback: '',
+  usage: 'comma-separated peer URLs of the member',
+} as const;
 
-const CONSISTENCY: FlagSpec = { name: 'consistency', type: 'string', fallback: 'l', usage: 'l (linearizable) or s (serializable)' };
+const CONSISTENCY: FlagSpec = {
+  name: 'consistency',
+  type: 'string',
+  fallback: 'l',
+  usage: 'l (linearizable) or s (serializable)',
+};
 
 export const memberCommand = (profile: string): Command => ({
   name: 'member',
@@ -205,13 +268,34 @@ export const memberCommand = (profile: string): Command => ({
       name: 'add',
       use: '<memberName> [options]',
       short: 'Adds a member',
-      flags: [PEER_URLS, { name: 'learner', type: 'bool', fallback: 'false', usage: 'add it as a learner' }],
+      flags: [
+        PEER_URLS,
+        { name: 'learner', type: 'bool', fallback: 'false', usage: 'add it as a learner' },
+      ],
       run: add,
     },
-    { name: 'list', use: '', short: 'Lists the members', flags: isFrom(profile, '3.6') ? [CONSISTENCY] : [], run: list },
-    { name: 'promote', use: '<memberID>', short: 'Makes a learner a voter', flags: [], run: promote },
+    {
+      name: 'list',
+      use: '',
+      short: 'Lists the members',
+      flags: isFrom(profile, '3.6') ? [CONSISTENCY] : [],
+      run: list,
+    },
+    {
+      name: 'promote',
+      use: '<memberID>',
+      short: 'Makes a learner a voter',
+      flags: [],
+      run: promote,
+    },
     { name: 'remove', use: '<memberID>', short: 'Removes a member', flags: [], run: remove },
-    { name: 'update', use: '<memberID> [options]', short: 'Changes the peer URLs of a member', flags: [PEER_URLS], run: update },
+    {
+      name: 'update',
+      use: '<memberID> [options]',
+      short: 'Changes the peer URLs of a member',
+      flags: [PEER_URLS],
+      run: update,
+    },
   ],
 });
 

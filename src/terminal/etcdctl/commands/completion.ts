@@ -8,7 +8,9 @@ import { exit, type Script, type ScriptContext } from '#terminal/etcdctl/script.
 
 function* completion(ctx: ScriptContext): Script {
   yield* [];
-  ctx.stdout('# Nothing to source: this terminal completes commands, flags and keys by itself. Press Tab.\n');
+  ctx.stdout(
+    '# Nothing to source: this terminal completes commands, flags and keys by itself. Press Tab.\n',
+  );
   return exit();
 }
 

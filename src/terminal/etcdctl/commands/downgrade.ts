@@ -1,17 +1,34 @@
 /** etcdctl downgrade …, from 3.6 on: the way back to the version before. */
 
-import { DowngradeRequest, DowngradeRequest_DowngradeAction, type DowngradeResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  DowngradeRequest,
+  DowngradeRequest_DowngradeAction,
+  type DowngradeResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
-import { notSupported, outputFormat, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
-import { exit, Exit, fail, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  notSupported,
+  outputFormat,
+  printMessage,
+  printRest,
+} from '#terminal/etcdctl/output/display.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  must,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
 const TYPE = 'etcdserverpb.DowngradeResponse';
 
 function print(ctx: ScriptContext, response: DowngradeResponse, what: string): void {
   const format = outputFormat(ctx);
-  if (format === 'simple') ctx.stdout(`Downgrade ${what} success, cluster version ${response.version}\n`);
+  if (format === 'simple')
+    ctx.stdout(`Downgrade ${what} success, cluster version ${response.version}\n`);
   else if (format === 'json') printMessage(ctx, TYPE, response);
   else if (format === 'protobuf') printRest(ctx, format, TYPE, response);
   else notSupported(format);
@@ -28,7 +45,11 @@ const withTarget = (action: DowngradeRequest_DowngradeAction, what: string) =>
   function* run(ctx: ScriptContext): Script {
     const version = target(ctx);
     yield* connect(ctx);
-    print(ctx, yield* must(MaintenanceService.Downgrade, DowngradeRequest.create({ action, version })), what);
+    print(
+      ctx,
+      yield* must(MaintenanceService.Downgrade, DowngradeRequest.create({ action, version })),
+      what,
+    );
     return exit();
   };
 

@@ -18,7 +18,13 @@ import { goQuote } from '#base/text/go-quote.ts';
 import { isFrom } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain, loginAtEach, prepare } from '#terminal/etcdctl/connection/connect.ts';
-import { field, notSupported, outputFormat, printHeader, printJson } from '#terminal/etcdctl/output/display.ts';
+import {
+  field,
+  notSupported,
+  outputFormat,
+  printHeader,
+  printJson,
+} from '#terminal/etcdctl/output/display.ts';
 import { hexId, humanSize, jsonObject, messageJson } from '#terminal/etcdctl/output/go-text.ts';
 import {
   call,
@@ -39,8 +45,15 @@ import { table } from '#terminal/etcdctl/output/table.ts';
 /** The given endpoints, or with --cluster the client URLs of all members. */
 export function* targets(ctx: ScriptContext): Generator<IoRequest, readonly string[], IoResult> {
   if (!flagBool(ctx, 'cluster')) return ctx.endpoints;
-  const result = yield* call(ClusterService.MemberList, MemberListRequest.create({ linearizable: ctx.start.profile !== '3.4.23' }));
-  if (!result.ok) return fail(Exit.Error, `failed to fetch endpoints from etcd cluster member list: ${errorText(result.error)}`);
+  const result = yield* call(
+    ClusterService.MemberList,
+    MemberListRequest.create({ linearizable: ctx.start.profile !== '3.4.23' }),
+  );
+  if (!result.ok)
+    return fail(
+      Exit.Error,
+      `failed to fetch endpoints from etcd cluster member list: ${errorText(result.error)}`,
+    );
   return result.value.members.flatMap((m) => m.clientURLs);
 }
 
@@ -59,14 +72,23 @@ function* health(ctx: ScriptContext): Script {
   const refused = logsInFirst ? new Map<string, string>() : yield* loginAtEach(ctx, all);
   const endpoints = all.filter((endpoint) => !refused.has(endpoint));
   const probe = RangeRequest.encode(RangeRequest.create({ key: utf8('health') })).finish();
-  const answer = endpoints.length === 0 ? undefined : yield { type: 'calls', method: KVService.Range.path, body: probe, endpoints };
+  const answer =
+    endpoints.length === 0
+      ? undefined
+      : yield { type: 'calls', method: KVService.Range.path, body: probe, endpoints };
   const answers = answer?.type === 'calls' ? answer.answers : [];
-  const results: Health[] = [...refused].map(([endpoint, error]) => ({ endpoint, healthy: false, took: '', error }));
+  const results: Health[] = [...refused].map(([endpoint, error]) => ({
+    endpoint,
+    healthy: false,
+    took: '',
+    error,
+  }));
   for (const a of answers) {
     const result = decodeAnswer(KVService.Range, a);
     // A refused permission still went through consensus.
     const answered = result.ok || result.error.message === 'etcdserver: permission denied';
-    const alarms = answered && ctx.start.profile !== '3.4.23' ? yield* activeAlarms(a.endpoint) : '';
+    const alarms =
+      answered && ctx.start.profile !== '3.4.23' ? yield* activeAlarms(a.endpoint) : '';
     results.push({
       endpoint: a.endpoint,
       healthy: answered && alarms === '',
@@ -81,11 +103,16 @@ function* health(ctx: ScriptContext): Script {
 
 /** Why 3.5 takes a member that answers for unhealthy; '' if it does not. Who may not see the alarms is told of none. */
 function* activeAlarms(endpoint: string): Generator<IoRequest, string, IoResult> {
-  const request = AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET, alarm: AlarmType.NONE });
+  const request = AlarmRequest.create({
+    action: AlarmRequest_AlarmAction.GET,
+    alarm: AlarmType.NONE,
+  });
   const result = yield* call(MaintenanceService.Alarm, request, endpoint);
   if (!result.ok) return 'Unable to fetch the alarm list';
   const { alarms } = result.value;
-  return alarms.length === 0 ? '' : `Active Alarm(s): ${alarms.map((one) => `${ALARM_NAMES.get(one.alarm) ?? 'UNKNOWN'} `).join('')}`;
+  return alarms.length === 0
+    ? ''
+    : `Active Alarm(s): ${alarms.map((one) => `${ALARM_NAMES.get(one.alarm) ?? 'UNKNOWN'} `).join('')}`;
 }
 
 const ALARM_NAMES: ReadonlyMap<number, string> = new Map([
@@ -100,14 +127,20 @@ function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
   const out = (text: string): void => (old ? ctx.stderr(text) : ctx.stdout(text));
   if (format === 'simple') {
     for (const r of results) {
-      if (r.healthy) out(`${r.endpoint} is healthy: successfully committed proposal: took = ${r.took}\n`);
+      if (r.healthy)
+        out(`${r.endpoint} is healthy: successfully committed proposal: took = ${r.took}\n`);
       else ctx.stderr(`${r.endpoint} is unhealthy: failed to commit proposal: ${r.error}\n`);
     }
   } else if (format === 'json')
     printJson(
       ctx,
       results.map((r) =>
-        jsonObject(['endpoint', r.endpoint], ['health', r.healthy], ['took', r.took], ['error', r.error === '' ? undefined : r.error]),
+        jsonObject(
+          ['endpoint', r.endpoint],
+          ['health', r.healthy],
+          ['took', r.took],
+          ['error', r.error === '' ? undefined : r.error],
+        ),
       ),
     );
   else if (format === 'table')
@@ -130,7 +163,9 @@ function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
 
 /** An older client does not know what a newer server tells besides. */
 const asKnown = (ctx: ScriptContext, status: StatusResponse): StatusResponse =>
-  isFrom(ctx.start.profile, '3.6') ? status : { ...status, storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
+  isFrom(ctx.start.profile, '3.6')
+    ? status
+    : { ...status, storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
 
 interface EndpointStatus {
   readonly endpoint: string;
@@ -193,7 +228,16 @@ function newerStatusRow(of: EndpointStatus): readonly string[] {
   const unused = s.dbSize === 0n ? 0n : 100n - (s.dbSizeInUse * 100n) / s.dbSize;
   const space = [size, humanSize(s.dbSizeInUse), `${unused}%`, humanSize(s.dbSizeQuota)];
   const { enabled = false, targetVersion = '' } = s.downgradeInfo ?? {};
-  return [endpoint, id, version, s.storageVersion, ...space, ...rest, targetVersion, String(enabled)];
+  return [
+    endpoint,
+    id,
+    version,
+    s.storageVersion,
+    ...space,
+    ...rest,
+    targetVersion,
+    String(enabled),
+  ];
 }
 
 const statusRow = ({ endpoint, status: s }: EndpointStatus): readonly string[] => [
@@ -214,11 +258,17 @@ function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void
   const isNewer = isFrom(ctx.start.profile, '3.6');
   const row = isNewer ? newerStatusRow : statusRow;
   if (format === 'simple') for (const s of found) ctx.stdout(`${row(s).join(', ')}\n`);
-  else if (format === 'table') ctx.stdout(table(isNewer ? NEWER_STATUS_HEADER : STATUS_HEADER, found.map(row)));
+  else if (format === 'table')
+    ctx.stdout(table(isNewer ? NEWER_STATUS_HEADER : STATUS_HEADER, found.map(row)));
   else if (format === 'json')
     printJson(
       ctx,
-      found.map((s) => jsonObject(['Endpoint', s.endpoint], ['Status', messageJson('etcdserverpb.StatusResponse', s.status)])),
+      found.map((s) =>
+        jsonObject(
+          ['Endpoint', s.endpoint],
+          ['Status', messageJson('etcdserverpb.StatusResponse', s.status)],
+        ),
+      ),
     );
   else if (format === 'fields') {
     for (const { endpoint, status: s } of found) {
@@ -235,7 +285,8 @@ function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void
       field(ctx, 'RaftAppliedIndex', s.raftAppliedIndex);
       field(ctx, 'Errors', `[${s.errors.join(' ')}]`);
       field(ctx, 'Endpoint', goQuote(endpoint));
-      if (isNewer) field(ctx, 'DowngradeTargetVersion', goQuote(s.downgradeInfo?.targetVersion ?? ''));
+      if (isNewer)
+        field(ctx, 'DowngradeTargetVersion', goQuote(s.downgradeInfo?.targetVersion ?? ''));
       if (isNewer) field(ctx, 'DowngradeEnabled', s.downgradeInfo?.enabled ?? false);
       ctx.stdout('\n');
     }
@@ -248,7 +299,11 @@ function* hashkv(ctx: ScriptContext): Script {
   let failure = '';
   for (const endpoint of yield* targets(ctx)) {
     yield* loginAgain(ctx, endpoint);
-    const result = yield* call(MaintenanceService.HashKV, HashKVRequest.create({ revision: flagInt(ctx, 'rev') }), endpoint);
+    const result = yield* call(
+      MaintenanceService.HashKV,
+      HashKVRequest.create({ revision: flagInt(ctx, 'rev') }),
+      endpoint,
+    );
     if (result.ok) found.push({ endpoint, hash: result.value });
     else {
       failure = errorText(result.error);
@@ -263,11 +318,17 @@ function* hashkv(ctx: ScriptContext): Script {
     ...(isNewer ? [String(h.hashRevision)] : []),
   ];
   if (format === 'simple') for (const h of found) ctx.stdout(`${row(h).join(', ')}\n`);
-  else if (format === 'table') ctx.stdout(table(['ENDPOINT', 'HASH', ...(isNewer ? ['HASH REVISION'] : [])], found.map(row)));
+  else if (format === 'table')
+    ctx.stdout(table(['ENDPOINT', 'HASH', ...(isNewer ? ['HASH REVISION'] : [])], found.map(row)));
   else if (format === 'json')
     printJson(
       ctx,
-      found.map((h) => jsonObject(['Endpoint', h.endpoint], ['HashKV', messageJson('etcdserverpb.HashKVResponse', h.hash)])),
+      found.map((h) =>
+        jsonObject(
+          ['Endpoint', h.endpoint],
+          ['HashKV', messageJson('etcdserverpb.HashKVResponse', h.hash)],
+        ),
+      ),
     );
   else if (format === 'fields') {
     for (const h of found) {
@@ -283,7 +344,12 @@ function* hashkv(ctx: ScriptContext): Script {
 }
 
 /** Flag of the commands that {@link targets} serves. */
-export const CLUSTER = { name: 'cluster', type: 'bool', fallback: 'false', usage: 'ask every member of the cluster' } as const;
+export const CLUSTER = {
+  name: 'cluster',
+  type: 'bool',
+  fallback: 'false',
+  usage: 'ask every member of the cluster',
+} as const;
 
 export const endpointCommand: Command = {
   name: 'endpoint',
@@ -298,7 +364,19 @@ export const endpointCommand: Command = {
       flags: [CLUSTER, { name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' }],
       run: hashkv,
     },
-    { name: 'health', use: '', short: 'Checks whether a member can commit', flags: [CLUSTER], run: health },
-    { name: 'status', use: '', short: 'Prints what members say of themselves', flags: [CLUSTER], run: status },
+    {
+      name: 'health',
+      use: '',
+      short: 'Checks whether a member can commit',
+      flags: [CLUSTER],
+      run: health,
+    },
+    {
+      name: 'status',
+      use: '',
+      short: 'Prints what members say of themselves',
+      flags: [CLUSTER],
+      run: status,
+    },
   ],
 };

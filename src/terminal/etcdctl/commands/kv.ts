@@ -8,10 +8,26 @@ import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import { outputFormat } from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt } from '#terminal/etcdctl/flags.ts';
-import { DEL_FLAGS, DEL_RANGE_FLAG, delRequest, getFlags, getRequest, PUT_FLAGS, putRequest } from '#terminal/etcdctl/kv-ops.ts';
+import {
+  DEL_FLAGS,
+  DEL_RANGE_FLAG,
+  delRequest,
+  getFlags,
+  getRequest,
+  PUT_FLAGS,
+  putRequest,
+} from '#terminal/etcdctl/kv-ops.ts';
 import { printDelete, printPut, printRange } from '#terminal/etcdctl/output/kv-print.ts';
 import { warnOfRange } from '#terminal/etcdctl/range-warning.ts';
-import { exit, Exit, fail, flagBool, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  must,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
 function* put(ctx: ScriptContext): Script {
   let input: Bytes | undefined;
@@ -30,9 +46,11 @@ function* get(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const response = yield* must(KVService.Range, request);
   const format = outputFormat(ctx);
-  if (flagBool(ctx, 'count-only') && format !== 'fields') fail(Exit.BadArgs, '--count-only is only for `--write-out=fields`');
+  if (flagBool(ctx, 'count-only') && format !== 'fields')
+    fail(Exit.BadArgs, '--count-only is only for `--write-out=fields`');
   const valueOnly = flagBool(ctx, 'print-value-only');
-  if (valueOnly && format !== 'simple') fail(Exit.BadArgs, 'print-value-only is only for `--write-out=simple`');
+  if (valueOnly && format !== 'simple')
+    fail(Exit.BadArgs, 'print-value-only is only for `--write-out=simple`');
   printRange(ctx, response, valueOnly);
   return exit();
 }
@@ -47,11 +65,15 @@ function* del(ctx: ScriptContext): Script {
 
 function* compaction(ctx: ScriptContext): Script {
   const [text] = ctx.args;
-  if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'compaction command needs 1 argument');
+  if (text === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'compaction command needs 1 argument');
   const revision = parseGoInt(text, 10, 'int64');
   if (revision.type === 'error') return fail(Exit.Error, revision.message);
   yield* connect(ctx);
-  yield* must(KVService.Compact, CompactionRequest.create({ revision: revision.value, physical: flagBool(ctx, 'physical') }));
+  yield* must(
+    KVService.Compact,
+    CompactionRequest.create({ revision: revision.value, physical: flagBool(ctx, 'physical') }),
+  );
   ctx.stdout(`compacted revision ${revision.value}\n`);
   return exit();
 }
@@ -64,7 +86,13 @@ export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
     flags: getFlags(profile),
     run: get,
   },
-  { name: 'put', use: '<key> [value]', short: 'Stores a value under a key', flags: PUT_FLAGS, run: put },
+  {
+    name: 'put',
+    use: '<key> [value]',
+    short: 'Stores a value under a key',
+    flags: PUT_FLAGS,
+    run: put,
+  },
   {
     name: 'del',
     use: '<key> [range_end]',
@@ -76,7 +104,14 @@ export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
     name: 'compaction',
     use: '<revision>',
     short: 'Forgets the history before a revision',
-    flags: [{ name: 'physical', type: 'bool', fallback: 'false', usage: 'wait until it is gone from the backend' }],
+    flags: [
+      {
+        name: 'physical',
+        type: 'bool',
+        fallback: 'false',
+        usage: 'wait until it is gone from the backend',
+      },
+    ],
     run: compaction,
   },
 ];

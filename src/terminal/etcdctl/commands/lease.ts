@@ -29,7 +29,17 @@ import {
 } from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt } from '#terminal/etcdctl/flags.ts';
 import { jsonObject, leaseHex } from '#terminal/etcdctl/output/go-text.ts';
-import { enterPhase, call, errorText, exit, Exit, fail, flagBool, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  enterPhase,
+  call,
+  errorText,
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import type { Serializable } from '#base/serializable.ts';
 
 /** The one argument of a command as a lease id. */
@@ -37,18 +47,25 @@ function leaseArgument(ctx: ScriptContext, missing: string): bigint {
   const [text] = ctx.args;
   if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, missing);
   const id = parseGoInt(text, 16, 'int64');
-  return id.type === 'ok' ? id.value : fail(Exit.BadArgs, `bad lease ID arg (${id.message}), expecting ID in Hex`);
+  return id.type === 'ok'
+    ? id.value
+    : fail(Exit.BadArgs, `bad lease ID arg (${id.message}), expecting ID in Hex`);
 }
 
 /** etcdctl's protobuf of these answers is their header alone. */
-function printHeaderOnly(ctx: ScriptContext, format: Format, header: ResponseHeader | undefined): void {
+function printHeaderOnly(
+  ctx: ScriptContext,
+  format: Format,
+  header: ResponseHeader | undefined,
+): void {
   if (format !== 'protobuf') return notSupported(format);
   ctx.stdout(ResponseHeader.encode(header ?? ResponseHeader.create()).finish());
 }
 
 function* grant(ctx: ScriptContext): Script {
   const [text] = ctx.args;
-  if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'lease grant command needs TTL argument');
+  if (text === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'lease grant command needs TTL argument');
   const ttl = parseGoInt(text, 10, 'int64');
   if (ttl.type === 'error') return fail(Exit.BadArgs, `bad TTL (${ttl.message})`);
   yield* connect(ctx);
@@ -57,7 +74,11 @@ function* grant(ctx: ScriptContext): Script {
   const r = result.value;
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`lease ${leaseHex(r.ID)} granted with TTL(${r.TTL}s)\n`);
-  else if (format === 'json') printJson(ctx, jsonObject(...headerEntries(r.header), ['ID', r.ID], ['TTL', r.TTL], ['Error', r.error]));
+  else if (format === 'json')
+    printJson(
+      ctx,
+      jsonObject(...headerEntries(r.header), ['ID', r.ID], ['TTL', r.TTL], ['Error', r.error]),
+    );
   else if (format === 'fields') {
     printHeader(ctx, r.header);
     leaseField(ctx, 'ID', r.ID);
@@ -83,12 +104,16 @@ function* timetolive(ctx: ScriptContext): Script {
   const id = leaseArgument(ctx, 'lease timetolive command needs lease ID as argument');
   const keys = flagBool(ctx, 'keys');
   yield* connect(ctx);
-  const result = yield* call(LeaseService.LeaseTimeToLive, LeaseTimeToLiveRequest.create({ ID: id, keys }));
+  const result = yield* call(
+    LeaseService.LeaseTimeToLive,
+    LeaseTimeToLiveRequest.create({ ID: id, keys }),
+  );
   if (!result.ok) return fail(Exit.BadConnection, errorText(result.error));
   const r = result.value;
   const format = outputFormat(ctx);
   if (format === 'simple') {
-    if (r.grantedTTL === 0n && r.TTL === -1n) ctx.stdout(`lease ${leaseHex(r.ID)} already expired\n`);
+    if (r.grantedTTL === 0n && r.TTL === -1n)
+      ctx.stdout(`lease ${leaseHex(r.ID)} already expired\n`);
     else
       ctx.stdout(
         `lease ${leaseHex(r.ID)} granted with TTL(${r.grantedTTL}s), remaining(${r.TTL}s)${keys ? `, attached keys([${r.keys.map(textOfBytes).join(' ')}])` : ''}\n`,
@@ -124,7 +149,13 @@ function* list(ctx: ScriptContext): Script {
     ctx.stdout(`found ${r.leases.length} leases\n`);
     for (const lease of r.leases) ctx.stdout(`${leaseHex(lease.ID)}\n`);
   } else if (format === 'json')
-    printJson(ctx, jsonObject(...headerEntries(r.header), ['leases', r.leases.map((l) => jsonObject(['id', l.ID]))]));
+    printJson(
+      ctx,
+      jsonObject(...headerEntries(r.header), [
+        'leases',
+        r.leases.map((l) => jsonObject(['id', l.ID])),
+      ]),
+    );
   else if (format === 'fields') {
     printHeader(ctx, r.header);
     for (const lease of r.leases) leaseField(ctx, 'ID', lease.ID);
@@ -152,7 +183,10 @@ function* keepAlive(ctx: ScriptContext): Script {
 
 /** One event of a running keep-alive, then again. */
 function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
-  const id = typeof data === 'object' && data !== null && 'id' in data && typeof data.id === 'bigint' ? data.id : 0n;
+  const id =
+    typeof data === 'object' && data !== null && 'id' in data && typeof data.id === 'bigint'
+      ? data.id
+      : 0n;
   const again = enterPhase('lease keep-alive wait', data);
   const renew = LeaseKeepAliveRequest.encode({ ID: id }).finish();
   const event = yield { type: 'next', lines: false };
@@ -185,7 +219,8 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
 function printKeepAlive(ctx: ScriptContext, r: LeaseKeepAliveResponse): void {
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`lease ${leaseHex(r.ID)} keepalived with TTL(${r.TTL})\n`);
-  else if (format === 'json') printJson(ctx, jsonObject(...headerEntries(r.header), ['ID', r.ID], ['TTL', r.TTL]));
+  else if (format === 'json')
+    printJson(ctx, jsonObject(...headerEntries(r.header), ['ID', r.ID], ['TTL', r.TTL]));
   else if (format === 'fields') {
     printHeader(ctx, r.header);
     leaseField(ctx, 'ID', r.ID);
@@ -199,7 +234,13 @@ export const leaseCommand: Command = {
   short: 'Grants, renews and revokes leases',
   flags: [],
   children: [
-    { name: 'grant', use: '<ttl>', short: 'Creates a lease of so many seconds', flags: [], run: grant },
+    {
+      name: 'grant',
+      use: '<ttl>',
+      short: 'Creates a lease of so many seconds',
+      flags: [],
+      run: grant,
+    },
     {
       name: 'keep-alive',
       use: '[options] <leaseID>',
@@ -209,12 +250,20 @@ export const leaseCommand: Command = {
       phases: { 'lease keep-alive wait': keepAliveWait },
     },
     { name: 'list', use: '', short: 'Lists the leases', flags: [], run: list },
-    { name: 'revoke', use: '<leaseID>', short: 'Ends a lease and deletes its keys', flags: [], run: revoke },
+    {
+      name: 'revoke',
+      use: '<leaseID>',
+      short: 'Ends a lease and deletes its keys',
+      flags: [],
+      run: revoke,
+    },
     {
       name: 'timetolive',
       use: '<leaseID> [options]',
       short: 'Shows how long a lease has left',
-      flags: [{ name: 'keys', type: 'bool', fallback: 'false', usage: 'show the keys that hang on it' }],
+      flags: [
+        { name: 'keys', type: 'bool', fallback: 'false', usage: 'show the keys that hang on it' },
+      ],
       run: timetolive,
     },
   ],

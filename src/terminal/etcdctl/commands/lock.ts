@@ -2,7 +2,12 @@
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { RangeRequest, WatchCreateRequest, WatchRequest, type RangeResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  RangeRequest,
+  WatchCreateRequest,
+  WatchRequest,
+  type RangeResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -41,7 +46,8 @@ const CHILD = 1;
 
 function* lock(ctx: ScriptContext): Script {
   const [name] = ctx.args;
-  if (name === undefined) return fail(Exit.BadArgs, 'lock takes a lock name argument and an optional command to execute');
+  if (name === undefined)
+    return fail(Exit.BadArgs, 'lock takes a lock name argument and an optional command to execute');
   // A lock that is held for a short command is given back before its session has logged in.
   const lease = yield* openSession(ctx, flagInt(ctx, 'ttl'), ctx.args.length > 1);
   return enterPhase('lock wait', yield* makeClaim(name, lease, new Uint8Array(0)));
@@ -50,14 +56,22 @@ function* lock(ctx: ScriptContext): Script {
 function* elect(ctx: ScriptContext): Script {
   const [name, proposal] = ctx.args;
   if (name === undefined || ctx.args.length > 2)
-    return fail(Exit.BadArgs, 'elect takes one election name argument and an optional proposal argument');
+    return fail(
+      Exit.BadArgs,
+      'elect takes one election name argument and an optional proposal argument',
+    );
   const listen = flagBool(ctx, 'listen');
   if (proposal === undefined && !listen) fail(Exit.BadArgs, 'no proposal argument but -l not set');
   if (proposal !== undefined && listen) fail(Exit.BadArgs, 'proposal given but -l is set');
   const lease = yield* openSession(ctx, ELECT_TTL);
   if (listen) {
     yield* loginAgain(ctx); // for the stream of the watch
-    return enterPhase('elect observe', { prefix: bytesOfText(`${name}/`), seen: 0n, watching: false, lease } satisfies Observation);
+    return enterPhase('elect observe', {
+      prefix: bytesOfText(`${name}/`),
+      seen: 0n,
+      watching: false,
+      lease,
+    } satisfies Observation);
   }
   return enterPhase('lock wait', yield* makeClaim(name, lease, bytesOfText(proposal ?? '')));
 }
@@ -127,26 +141,37 @@ function* hold(ctx: ScriptContext, data: Serializable): Script {
     yield* dropClaim(claim);
     return exit();
   }
-  if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('listen' in ctx.flags ? 'elect: ' : '');
+  if (onSessionEvent(ctx, claim.lease, event))
+    return sessionExpired('listen' in ctx.flags ? 'elect: ' : '');
   return enterPhase('lock hold', claim);
 }
 
 /** `lease`: who only listens has a session too. */
-type Observation = { readonly prefix: Bytes; readonly seen: bigint; readonly watching: boolean; readonly lease?: bigint };
+type Observation = {
+  readonly prefix: Bytes;
+  readonly seen: bigint;
+  readonly watching: boolean;
+  readonly lease?: bigint;
+};
 
 /** Prints the leader when it changes: the oldest key under the name, looked up again after each change below it. */
 function* observe(ctx: ScriptContext, data: Serializable): Script {
   const o = data as Observation; // only elect and this phase enter it
   const r: RangeResponse = yield* must(KVService.Range, firstUnder(o.prefix));
   const [leader] = r.kvs;
-  const again = (seen: bigint): PhaseResult => enterPhase('elect events', { ...o, seen, watching: true });
+  const again = (seen: bigint): PhaseResult =>
+    enterPhase('elect events', { ...o, seen, watching: true });
   if (!o.watching) {
     const value = WatchCreateRequest.create({
       key: o.prefix,
       rangeEnd: prefixEnd(o.prefix),
       startRevision: (r.header?.revision ?? 0n) + 1n,
     });
-    ctx.open(WATCH_STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
+    ctx.open(
+      WATCH_STREAM,
+      WatchService.Watch.path,
+      WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
+    );
   }
   if (leader === undefined || leader.modRevision === o.seen) return again(o.seen);
   printRange(ctx, r);
@@ -158,7 +183,8 @@ function* observeEvents(ctx: ScriptContext, data: Serializable): Script {
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit();
   if (o.lease !== undefined) onSessionEvent(ctx, o.lease, event);
-  if (event.type === 'timer' || !('stream' in event) || event.stream !== WATCH_STREAM) return enterPhase('elect events', o);
+  if (event.type === 'timer' || !('stream' in event) || event.stream !== WATCH_STREAM)
+    return enterPhase('elect events', o);
   return enterPhase('elect observe', event.type === 'stream-end' ? { ...o, watching: false } : o);
 }
 
@@ -167,9 +193,22 @@ export const lockCommands: readonly Command[] = [
     name: 'lock',
     use: '<lockname> [exec-command arg1 arg2 ...]',
     short: 'Holds a named lock',
-    flags: [{ name: 'ttl', type: 'int', fallback: '10', usage: 'seconds that the lock outlives its holder' }],
+    flags: [
+      {
+        name: 'ttl',
+        type: 'int',
+        fallback: '10',
+        usage: 'seconds that the lock outlives its holder',
+      },
+    ],
     run: lock,
-    phases: { 'lock wait': wait, 'lock queue': queue, 'lock acquired': acquired, 'lock run': runUnderLock, 'lock hold': hold },
+    phases: {
+      'lock wait': wait,
+      'lock queue': queue,
+      'lock acquired': acquired,
+      'lock run': runUnderLock,
+      'lock hold': hold,
+    },
   },
   {
     name: 'elect',

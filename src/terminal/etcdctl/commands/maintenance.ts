@@ -1,24 +1,51 @@
 /** etcdctl alarm … and defrag. */
 
 import { isFrom } from '#base/etcd-version.ts';
-import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, DefragmentRequest, type AlarmResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  AlarmRequest,
+  AlarmRequest_AlarmAction,
+  AlarmType,
+  DefragmentRequest,
+  type AlarmResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts';
-import { field, outputFormat, printHeader, printMessage, printRest, idField } from '#terminal/etcdctl/output/display.ts';
+import {
+  field,
+  outputFormat,
+  printHeader,
+  printMessage,
+  printRest,
+  idField,
+} from '#terminal/etcdctl/output/display.ts';
 import { CLUSTER, targets } from '#terminal/etcdctl/commands/endpoint.ts';
-import { call, errorText, exit, Exit, fail, flagString, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  call,
+  errorText,
+  exit,
+  Exit,
+  fail,
+  flagString,
+  must,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
-const ALARM_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(AlarmType).map(([name, value]) => [value, name]));
+const ALARM_NAMES: ReadonlyMap<number, string> = new Map(
+  Object.entries(AlarmType).map(([name, value]) => [value, name]),
+);
 
 function printAlarms(ctx: ScriptContext, r: AlarmResponse): void {
   const format = outputFormat(ctx);
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AlarmResponse', r);
   else if (format === 'simple')
     for (const a of r.alarms)
-      ctx.stdout(`${a.memberID === 0n ? '' : `memberID:${a.memberID} `}alarm:${ALARM_NAMES.get(a.alarm) ?? a.alarm} \n`);
+      ctx.stdout(
+        `${a.memberID === 0n ? '' : `memberID:${a.memberID} `}alarm:${ALARM_NAMES.get(a.alarm) ?? a.alarm} \n`,
+      );
   else if (format === 'fields') {
     printHeader(ctx, r.header);
     for (const a of r.alarms) {
@@ -34,7 +61,10 @@ function* alarmList(ctx: ScriptContext): Script {
   yield* connect(ctx);
   printAlarms(
     ctx,
-    yield* must(MaintenanceService.Alarm, AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET, alarm: AlarmType.NONE })),
+    yield* must(
+      MaintenanceService.Alarm,
+      AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET, alarm: AlarmType.NONE }),
+    ),
   );
   return exit();
 }
@@ -47,7 +77,11 @@ function* alarmDisarm(ctx: ScriptContext): Script {
   for (const alarm of raised.alarms) {
     const { alarms } = yield* must(
       MaintenanceService.Alarm,
-      AlarmRequest.create({ action: AlarmRequest_AlarmAction.DEACTIVATE, memberID: alarm.memberID, alarm: alarm.alarm }),
+      AlarmRequest.create({
+        action: AlarmRequest_AlarmAction.DEACTIVATE,
+        memberID: alarm.memberID,
+        alarm: alarm.alarm,
+      }),
     );
     lifted.push(...alarms);
   }
@@ -63,11 +97,15 @@ function* defrag(ctx: ScriptContext): Script {
   for (const endpoint of yield* targets(ctx)) {
     yield* loginAgain(ctx, endpoint);
     const result = yield* call(MaintenanceService.Defragment, DefragmentRequest.create(), endpoint);
-    const took = isFrom(ctx.start.profile, '3.6') ? `. took ${formatDuration(result.tookMicros * 1000)}` : '';
+    const took = isFrom(ctx.start.profile, '3.6')
+      ? `. took ${formatDuration(result.tookMicros * 1000)}`
+      : '';
     if (result.ok) ctx.stdout(`Finished defragmenting etcd member[${endpoint}]${took}\n`);
     else {
       failures++;
-      ctx.stderr(`Failed to defragment etcd member[${endpoint}]${took === '' ? '' : `${took}.`} (${errorText(result.error)})\n`);
+      ctx.stderr(
+        `Failed to defragment etcd member[${endpoint}]${took === '' ? '' : `${took}.`} (${errorText(result.error)})\n`,
+      );
     }
   }
   return exit(failures > 0 ? Exit.Error : Exit.Success);

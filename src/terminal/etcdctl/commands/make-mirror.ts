@@ -61,7 +61,12 @@ type Mirror = {
   readonly revision: bigint;
 };
 /** Keys that were read and are to be copied, from `at` on, and where the next read begins. */
-type Copying = Mirror & { readonly kvs: readonly KeyValue[]; readonly at: number; readonly next: Bytes; readonly more: boolean };
+type Copying = Mirror & {
+  readonly kvs: readonly KeyValue[];
+  readonly at: number;
+  readonly next: Bytes;
+  readonly more: boolean;
+};
 
 const prefixOf = (ctx: ScriptContext): Bytes => bytesOfText(flagString(ctx, 'prefix'));
 
@@ -102,33 +107,51 @@ function* login(ctx: LoginContext): Generator<IoRequest, string, IoResult> {
   const given = flagString(ctx, 'dest-password');
   const [name = '', secret] = given === '' ? user.split(/:(.*)/s) : [user, given];
   const password = secret ?? (yield* readHidden(ctx, 'Destination Password: '));
-  const request = AuthenticateRequest.encode(AuthenticateRequest.create({ name, password })).finish();
+  const request = AuthenticateRequest.encode(
+    AuthenticateRequest.create({ name, password }),
+  ).finish();
   ctx.call(1, AuthService.Authenticate.path, request, { side: 'destination' });
   const answer = yield { type: 'called', lane: 1 };
-  if (answer.type !== 'called') return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
+  if (answer.type !== 'called')
+    return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
   const result = decodeAnswer(AuthService.Authenticate, answer.answer);
   if (result.ok) return result.value.token;
-  return result.error.message === ERRORS.AuthNotEnabled.message ? '' : fail(Exit.BadConnection, errorText(result.error));
+  return result.error.message === ERRORS.AuthNotEnabled.message
+    ? ''
+    : fail(Exit.BadConnection, errorText(result.error));
 }
 
 function* makeMirror(ctx: ScriptContext): Script {
   const [destination = ''] = ctx.args;
   if (ctx.args.length !== 1) fail(Exit.BadArgs, 'make-mirror takes one destination argument');
   if (!isLogin(ctx)) return fail(Exit.Error, 'internal: no context for two clusters');
-  const names = { cacert: 'dest-cacert', cert: 'dest-cert', key: 'dest-key', insecure: 'dest-insecure-transport' };
+  const names = {
+    cacert: 'dest-cacert',
+    cert: 'dest-cert',
+    key: 'dest-key',
+    insecure: 'dest-insecure-transport',
+  };
   const offer = yield* readOffer(ctx, names);
   ctx.setDestination({ endpoint: destination, token: '', offer });
   ctx.setDestination({ endpoint: destination, token: yield* login(ctx), offer });
   yield* connect(ctx);
   if (flagBool(ctx, 'no-dest-prefix') && flagString(ctx, 'dest-prefix') !== '')
-    fail(Exit.BadArgs, '`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one');
+    fail(
+      Exit.BadArgs,
+      '`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one',
+    );
   ctx.timer(COUNT_TIMER, COUNT_MICROS);
   const from = flagInt(ctx, 'rev');
   if (from > 0n) {
     watchFrom(ctx, { total: 0, revision: from - 1n });
     return enterPhase('make-mirror follow', { total: 0, revision: from - 1n } satisfies Mirror);
   }
-  const { header } = yield* patient(ctx, { total: 0 }, KVService.Range, RangeRequest.create({ key: bytesOfText('foo') }));
+  const { header } = yield* patient(
+    ctx,
+    { total: 0 },
+    KVService.Range,
+    RangeRequest.create({ key: bytesOfText('foo') }),
+  );
   const first = prefixOf(ctx).length === 0 ? FROM_FIRST : prefixOf(ctx);
   return enterPhase('make-mirror copy', {
     total: 0,
@@ -148,8 +171,18 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
   const { kvs, at, next: key, revision, more, total } = data;
   const kv = kvs[at];
   if (kv !== undefined) {
-    yield* patient(ctx, data, KVService.Put, PutRequest.create({ key: renamed(ctx, kv.key), value: kv.value }), 'destination');
-    return enterPhase('make-mirror copy', { ...data, at: at + 1, total: total + 1 } as unknown as Serializable); // messages are plain
+    yield* patient(
+      ctx,
+      data,
+      KVService.Put,
+      PutRequest.create({ key: renamed(ctx, kv.key), value: kv.value }),
+      'destination',
+    );
+    return enterPhase('make-mirror copy', {
+      ...data,
+      at: at + 1,
+      total: total + 1,
+    } as unknown as Serializable); // messages are plain
   }
   if (!more) {
     const mirror: Mirror = { total, revision };
@@ -158,9 +191,21 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
   }
   const prefix = prefixOf(ctx);
   const rangeEnd = prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix);
-  const answer = yield* patient(ctx, data, KVService.Range, RangeRequest.create({ key, rangeEnd, limit: BATCH, revision }));
+  const answer = yield* patient(
+    ctx,
+    data,
+    KVService.Range,
+    RangeRequest.create({ key, rangeEnd, limit: BATCH, revision }),
+  );
   const next = concatBytes([answer.kvs.at(-1)?.key ?? key, FROM_FIRST]);
-  return enterPhase('make-mirror copy', { total, revision, kvs: answer.kvs, at: 0, next, more: answer.more } as unknown as Serializable); // messages are plain
+  return enterPhase('make-mirror copy', {
+    total,
+    revision,
+    kvs: answer.kvs,
+    at: 0,
+    next,
+    more: answer.more,
+  } as unknown as Serializable); // messages are plain
 }
 
 function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
@@ -170,14 +215,28 @@ function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
     rangeEnd: prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix),
     startRevision: revision + 1n,
   });
-  ctx.open(STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
+  ctx.open(
+    STREAM,
+    WatchService.Watch.path,
+    WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
+  );
 }
 
 function operationOf(ctx: ScriptContext, { type, kv }: Event): RequestOp {
   const key = renamed(ctx, kv?.key ?? FROM_FIRST);
   return type === 1
-    ? { request: { type: 'requestDeleteRange', value: { key, rangeEnd: new Uint8Array(0), prevKv: false } } }
-    : { request: { type: 'requestPut', value: PutRequest.create({ key, value: kv?.value ?? new Uint8Array(0) }) } };
+    ? {
+        request: {
+          type: 'requestDeleteRange',
+          value: { key, rangeEnd: new Uint8Array(0), prevKv: false },
+        },
+      }
+    : {
+        request: {
+          type: 'requestPut',
+          value: PutRequest.create({ key, value: kv?.value ?? new Uint8Array(0) }),
+        },
+      };
 }
 
 /** Waits for changes and makes them at the destination: what was one transaction is one there. */
@@ -195,12 +254,20 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
   let { total, revision } = data;
   const news = response.events.filter(({ kv }) => (kv?.modRevision ?? 0n) > data.revision);
   for (const at of new Set(news.map(({ kv }) => kv?.modRevision ?? 0n))) {
-    const success = news.filter(({ kv }) => kv?.modRevision === at).map((one) => operationOf(ctx, one));
+    const success = news
+      .filter(({ kv }) => kv?.modRevision === at)
+      .map((one) => operationOf(ctx, one));
     const most = Number(flagInt(ctx, 'max-txn-ops')) || success.length;
     for (let i = 0; i < success.length; i += most) {
       const part = success.slice(i, i + most);
       total += part.length;
-      yield* patient(ctx, { total }, KVService.Txn, TxnRequest.create({ success: part }), 'destination');
+      yield* patient(
+        ctx,
+        { total },
+        KVService.Txn,
+        TxnRequest.create({ success: part }),
+        'destination',
+      );
     }
     revision = at;
   }
@@ -208,25 +275,65 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
 }
 
 const FLAGS: readonly FlagSpec[] = [
-  { name: 'dest-cacert', type: 'string', fallback: '', usage: 'file of the authorities that the destination is trusted by' },
-  { name: 'dest-cert', type: 'string', fallback: '', usage: 'file of a certificate to show to the destination' },
-  { name: 'dest-insecure-transport', type: 'bool', fallback: 'true', usage: 'no TLS to the destination, unless certificates are given' },
+  {
+    name: 'dest-cacert',
+    type: 'string',
+    fallback: '',
+    usage: 'file of the authorities that the destination is trusted by',
+  },
+  {
+    name: 'dest-cert',
+    type: 'string',
+    fallback: '',
+    usage: 'file of a certificate to show to the destination',
+  },
+  {
+    name: 'dest-insecure-transport',
+    type: 'bool',
+    fallback: 'true',
+    usage: 'no TLS to the destination, unless certificates are given',
+  },
   { name: 'dest-key', type: 'string', fallback: '', usage: 'file of the key of --dest-cert' },
-  { name: 'dest-prefix', type: 'string', fallback: '', usage: 'what the copies begin with instead' },
-  { name: 'no-dest-prefix', type: 'bool', fallback: 'false', usage: 'copy to the root of the other cluster' },
+  {
+    name: 'dest-prefix',
+    type: 'string',
+    fallback: '',
+    usage: 'what the copies begin with instead',
+  },
+  {
+    name: 'no-dest-prefix',
+    type: 'bool',
+    fallback: 'false',
+    usage: 'copy to the root of the other cluster',
+  },
   { name: 'prefix', type: 'string', fallback: '', usage: 'copy what begins with this' },
 ];
 
 /** From 3.5 on. */
 const LOGIN_FLAGS: readonly FlagSpec[] = [
   { name: 'dest-password', type: 'string', fallback: '', usage: 'password of --dest-user' },
-  { name: 'dest-user', type: 'string', fallback: '', usage: 'name[:password] to log in with at the destination' },
+  {
+    name: 'dest-user',
+    type: 'string',
+    fallback: '',
+    usage: 'name[:password] to log in with at the destination',
+  },
 ];
 
 /** From 3.6 on. */
 const SPEED_FLAGS: readonly FlagSpec[] = [
-  { name: 'max-txn-ops', type: 'int', fallback: '128', usage: 'changes in one transaction at the destination' },
-  { name: 'rev', type: 'int64', fallback: '0', usage: 'copy changes from this revision on, and not the keys that are there' },
+  {
+    name: 'max-txn-ops',
+    type: 'int',
+    fallback: '128',
+    usage: 'changes in one transaction at the destination',
+  },
+  {
+    name: 'rev',
+    type: 'int64',
+    fallback: '0',
+    usage: 'copy changes from this revision on, and not the keys that are there',
+  },
 ];
 
 const byName = (a: FlagSpec, b: FlagSpec): number => (a.name < b.name ? -1 : 1);
@@ -235,7 +342,11 @@ export const makeMirrorCommand = (profile: string): Command => ({
   name: 'make-mirror',
   use: '[options] <destination>',
   short: 'Copies keys to another cluster, and keeps the copy up to date',
-  flags: [...FLAGS, ...(isFrom(profile, '3.5') ? LOGIN_FLAGS : []), ...(isFrom(profile, '3.6') ? SPEED_FLAGS : [])].toSorted(byName),
+  flags: [
+    ...FLAGS,
+    ...(isFrom(profile, '3.5') ? LOGIN_FLAGS : []),
+    ...(isFrom(profile, '3.6') ? SPEED_FLAGS : []),
+  ].toSorted(byName),
   run: makeMirror,
   phases: { 'make-mirror copy': copy, 'make-mirror follow': follow },
 });

@@ -34,15 +34,27 @@ export function noteOnCommand(
     const part = path.slice(0, length);
     if (commandAt(releases[profile], part) !== undefined) continue;
     const other = otherWith(releases, (root) => commandAt(root, part) !== undefined);
-    return other === undefined ? '' : `note: \`${releases[profile].name} ${part.join(' ')}\` ${way(other, profile, moved[part.join(' ')])}`;
+    return other === undefined
+      ? ''
+      : `note: \`${releases[profile].name} ${part.join(' ')}\` ${way(other, profile, moved[part.join(' ')])}`;
   }
   return '';
 }
 
 /** The same for a flag that the command has elsewhere. @param name without its dashes */
-export function noteOnFlag(releases: Releases, profile: EtcdVersion, path: readonly string[], name: string): string {
-  const other = otherWith(releases, (root) => commandAt(root, path)?.flags.some((flag) => flag.name === name) ?? false);
-  return other === undefined ? '' : `note: \`--${name}\` of \`${path.join(' ')}\` ${way(other, profile, undefined)}`;
+export function noteOnFlag(
+  releases: Releases,
+  profile: EtcdVersion,
+  path: readonly string[],
+  name: string,
+): string {
+  const other = otherWith(
+    releases,
+    (root) => commandAt(root, path)?.flags.some((flag) => flag.name === name) ?? false,
+  );
+  return other === undefined
+    ? ''
+    : `note: \`--${name}\` of \`${path.join(' ')}\` ${way(other, profile, undefined)}`;
 }
 
 /** A release with something: the usual one if it can be. */
@@ -51,6 +63,12 @@ const otherWith = (releases: Releases, has: (root: Command) => boolean): EtcdVer
 
 /** The release that a running command was started as. */
 export function startedAs(state: Serializable): string {
-  const start = typeof state === 'object' && state !== null && 'start' in state ? state.start : undefined;
-  return typeof start === 'object' && start !== null && 'profile' in start && typeof start.profile === 'string' ? start.profile : '';
+  const start =
+    typeof state === 'object' && state !== null && 'start' in state ? state.start : undefined;
+  return typeof start === 'object' &&
+    start !== null &&
+    'profile' in start &&
+    typeof start.profile === 'string'
+    ? start.profile
+    : '';
 }

@@ -15,7 +15,17 @@ function* migrate(ctx: ScriptContext): Script {
 
 export const otherCommands = (profile: string): readonly Command[] => [
   makeMirrorCommand(profile),
-  ...(isFrom(profile, '3.5') ? [] : [{ name: 'migrate', use: '', short: 'Moves keys of the v2 store to v3', flags: [], run: migrate }]),
+  ...(isFrom(profile, '3.5')
+    ? []
+    : [
+        {
+          name: 'migrate',
+          use: '',
+          short: 'Moves keys of the v2 store to v3',
+          flags: [],
+          run: migrate,
+        },
+      ]),
   checkCommand,
   completionCommand,
 ];

@@ -13,18 +13,42 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { bytesOfText, equalBytes, textOfBytes, type Bytes } from '#base/bytes.ts';
-import { exactly, group, leaf, printDone, printNames } from '#terminal/etcdctl/output/auth-answers.ts';
+import {
+  exactly,
+  group,
+  leaf,
+  printDone,
+  printNames,
+} from '#terminal/etcdctl/output/auth-answers.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
-import { field, outputFormat, printHeader, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
+import {
+  field,
+  outputFormat,
+  printHeader,
+  printMessage,
+  printRest,
+} from '#terminal/etcdctl/output/display.ts';
 import { keyRange, prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { exit, Exit, fail, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  must,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import { isFrom } from '#base/etcd-version.ts';
 
 function* roleAdd(ctx: ScriptContext): Script {
   const [name = ''] = exactly(ctx, 1, 'role add command requires role name as its argument');
   yield* connect(ctx);
-  printDone(ctx, 'AuthRoleAddResponse', yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name })), `Role ${name} created`);
+  printDone(
+    ctx,
+    'AuthRoleAddResponse',
+    yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name })),
+    `Role ${name} created`,
+  );
   return exit();
 }
 
@@ -56,18 +80,29 @@ function* roleGet(ctx: ScriptContext): Script {
 }
 
 const OPEN_END: Bytes = Uint8Array.of(0);
-const EVERYTHING: Permission = { permType: Permission_Type.READWRITE, key: Uint8Array.of(), rangeEnd: OPEN_END };
-const TYPE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(Permission_Type).map(([name, value]) => [value, name]));
+const EVERYTHING: Permission = {
+  permType: Permission_Type.READWRITE,
+  key: Uint8Array.of(),
+  rangeEnd: OPEN_END,
+};
+const TYPE_NAMES: ReadonlyMap<number, string> = new Map(
+  Object.entries(Permission_Type).map(([name, value]) => [value, name]),
+);
 
 /** `k`, `[a, m)`, `[z, <open ended>`. */
 function rangeText(key: Bytes, end: Bytes): string {
   if (end.length === 0) return textOfBytes(key);
-  return equalBytes(end, OPEN_END) ? `[${textOfBytes(key)}, <open ended>` : `[${textOfBytes(key)}, ${textOfBytes(end)})`;
+  return equalBytes(end, OPEN_END)
+    ? `[${textOfBytes(key)}, <open ended>`
+    : `[${textOfBytes(key)}, ${textOfBytes(end)})`;
 }
 
 const permissionText = (p: Permission): string =>
   rangeText(p.key, p.rangeEnd) +
-  (p.rangeEnd.length > 0 && p.key.length > 0 && !equalBytes(p.rangeEnd, OPEN_END) && equalBytes(prefixEnd(p.key), p.rangeEnd)
+  (p.rangeEnd.length > 0 &&
+  p.key.length > 0 &&
+  !equalBytes(p.rangeEnd, OPEN_END) &&
+  equalBytes(prefixEnd(p.key), p.rangeEnd)
     ? ` (prefix ${textOfBytes(p.key)})`
     : '');
 
@@ -76,13 +111,18 @@ export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetRespon
   const format = outputFormat(ctx);
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthRoleGetResponse', r);
   else if (format === 'simple') {
-    const perm = role === 'root' && r.perm.length === 0 && isFrom(ctx.start.profile, '3.6') ? [EVERYTHING] : r.perm;
+    const perm =
+      role === 'root' && r.perm.length === 0 && isFrom(ctx.start.profile, '3.6')
+        ? [EVERYTHING]
+        : r.perm;
     const lines = (type: Permission['permType']): string =>
       perm
         .filter((p) => p.permType === type || p.permType === Permission_Type.READWRITE)
         .map((p) => `\t${permissionText(p)}\n`)
         .join('');
-    ctx.stdout(`Role ${role}\nKV Read:\n${lines(Permission_Type.READ)}KV Write:\n${lines(Permission_Type.WRITE)}`);
+    ctx.stdout(
+      `Role ${role}\nKV Read:\n${lines(Permission_Type.READ)}KV Write:\n${lines(Permission_Type.WRITE)}`,
+    );
   } else if (format === 'fields') {
     printHeader(ctx, r.header);
     for (const p of r.perm) {
@@ -96,12 +136,18 @@ export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetRespon
 const FROM_KEY = { 'from-key': true };
 
 /** Key and end of a permission from the arguments that follow the role. */
-function permissionRange(ctx: ScriptContext, args: readonly string[]): { readonly key: Bytes; readonly rangeEnd: Bytes } {
+function permissionRange(
+  ctx: ScriptContext,
+  args: readonly string[],
+): { readonly key: Bytes; readonly rangeEnd: Bytes } {
   const [key = '', end] = args;
   const { prefix, 'from-key': fromKey } = ctx.flags;
-  if (prefix === true && fromKey === true) fail(Exit.BadArgs, '--from-key and --prefix flags are mutually exclusive');
-  if (end !== undefined && prefix === true) fail(Exit.BadArgs, 'unexpected endkey argument with --prefix flag');
-  if (end !== undefined && fromKey === true) fail(Exit.BadArgs, 'unexpected endkey argument with --from-key flag');
+  if (prefix === true && fromKey === true)
+    fail(Exit.BadArgs, '--from-key and --prefix flags are mutually exclusive');
+  if (end !== undefined && prefix === true)
+    fail(Exit.BadArgs, 'unexpected endkey argument with --prefix flag');
+  if (end !== undefined && fromKey === true)
+    fail(Exit.BadArgs, 'unexpected endkey argument with --from-key flag');
   // A permission has an interval of keys, in which a single zero byte stands for the beginning.
   return keyRange(
     bytesOfText(key === '' ? '\0' : key),
@@ -112,7 +158,11 @@ function permissionRange(ctx: ScriptContext, args: readonly string[]): { readonl
 
 function* roleGrant(ctx: ScriptContext): Script {
   const [name = '', kind = '', ...range] = ctx.args;
-  if (ctx.args.length < 3) fail(Exit.BadArgs, 'role grant command requires role name, permission type, and key [endkey] as its argument');
+  if (ctx.args.length < 3)
+    fail(
+      Exit.BadArgs,
+      'role grant command requires role name, permission type, and key [endkey] as its argument',
+    );
   const permType = [Permission_Type.READ, Permission_Type.WRITE, Permission_Type.READWRITE].find(
     (t) => TYPE_NAMES.get(t) === kind.toUpperCase(),
   );
@@ -122,7 +172,10 @@ function* roleGrant(ctx: ScriptContext): Script {
   printDone(
     ctx,
     'AuthRoleGrantPermissionResponse',
-    yield* must(AuthService.RoleGrantPermission, AuthRoleGrantPermissionRequest.create({ name, perm })),
+    yield* must(
+      AuthService.RoleGrantPermission,
+      AuthRoleGrantPermissionRequest.create({ name, perm }),
+    ),
     `Role ${name} updated`,
   );
   return exit();
@@ -130,10 +183,17 @@ function* roleGrant(ctx: ScriptContext): Script {
 
 function* roleRevoke(ctx: ScriptContext): Script {
   const [role = '', ...range] = ctx.args;
-  if (ctx.args.length < 2) fail(Exit.BadArgs, 'role revoke-permission command requires role name and key [endkey] as its argument');
+  if (ctx.args.length < 2)
+    fail(
+      Exit.BadArgs,
+      'role revoke-permission command requires role name and key [endkey] as its argument',
+    );
   const { key, rangeEnd } = permissionRange(ctx, range);
   yield* connect(ctx);
-  const r = yield* must(AuthService.RoleRevokePermission, AuthRoleRevokePermissionRequest.create({ role, key, rangeEnd }));
+  const r = yield* must(
+    AuthService.RoleRevokePermission,
+    AuthRoleRevokePermissionRequest.create({ role, key, rangeEnd }),
+  );
   printDone(
     ctx,
     'AuthRoleRevokePermissionResponse',
@@ -160,5 +220,11 @@ export const roleCommand: Command = group('role', 'Manages roles', [
     RANGE_FLAGS,
   ),
   leaf('list', '', 'Lists the roles', roleList),
-  leaf('revoke-permission', '<role name> <key> [endkey]', 'Takes a permission from a role', roleRevoke, RANGE_FLAGS),
+  leaf(
+    'revoke-permission',
+    '<role name> <key> [endkey]',
+    'Takes a permission from a role',
+    roleRevoke,
+    RANGE_FLAGS,
+  ),
 ]);

@@ -7,10 +7,23 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { file } from '#terminal/etcdctl/file-ask.ts';
-import { enterPhase, errorText, exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  enterPhase,
+  errorText,
+  exit,
+  Exit,
+  fail,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import { logsSteps } from '#terminal/etcdctl/connection/client-log.ts';
 import { logFetching, logSaved } from '#terminal/etcdctl/output/snapshot-log.ts';
-import { NEWER_RESTORE_FLAGS, RESTORE_FLAGS, restore, status } from '#terminal/etcdctl/output/snapshot-files.ts';
+import {
+  NEWER_RESTORE_FLAGS,
+  RESTORE_FLAGS,
+  restore,
+  status,
+} from '#terminal/etcdctl/output/snapshot-files.ts';
 
 const STREAM = 1;
 const DIAL_TIMER = 1;
@@ -18,16 +31,27 @@ const DIAL_TIMER = 1;
 function* save(ctx: ScriptContext): Script {
   const [path] = ctx.args;
   if (path === undefined || ctx.args.length !== 1)
-    return fail(Exit.BadArgs, `snapshot save expects one argument${isFrom(ctx.start.profile, '3.6') ? ' <filename>' : ''}`);
+    return fail(
+      Exit.BadArgs,
+      `snapshot save expects one argument${isFrom(ctx.start.profile, '3.6') ? ' <filename>' : ''}`,
+    );
   yield* connect(ctx, Exit.Interrupted);
   if (ctx.endpoints.length !== 1)
-    fail(Exit.Interrupted, `snapshot must be requested to one selected node, not multiple [${ctx.endpoints.join(' ')}]`);
+    fail(
+      Exit.Interrupted,
+      `snapshot must be requested to one selected node, not multiple [${ctx.endpoints.join(' ')}]`,
+    );
   const part = `${path}.part`;
   const made = yield* file({ type: 'write', path: part, data: new Uint8Array(0), append: false });
-  if (made.type === 'error') fail(Exit.Interrupted, `could not open ${part} (open ${part}: ${made.message})`);
+  if (made.type === 'error')
+    fail(Exit.Interrupted, `could not open ${part} (open ${part}: ${made.message})`);
   yield* loginAgain(ctx);
   logFetching(ctx, part);
-  ctx.open(STREAM, MaintenanceService.Snapshot.path, SnapshotRequest.encode(SnapshotRequest.create()).finish());
+  ctx.open(
+    STREAM,
+    MaintenanceService.Snapshot.path,
+    SnapshotRequest.encode(SnapshotRequest.create()).finish(),
+  );
   // The real one has no limit once it is connected; whether it is cannot be seen here before the first piece.
   ctx.timer(DIAL_TIMER, ctx.timeoutMicros);
   return enterPhase('snapshot save pieces', null);
@@ -60,13 +84,22 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   if (event.error !== undefined) return yield* abandon(path, errorText(event.error));
   const renamed = yield* file({ type: 'rename', path: part, to: path });
   if (renamed.type === 'error')
-    return yield* abandon(path, `could not rename ${part} to ${path} (rename ${part} ${path}: ${renamed.message})`);
+    return yield* abandon(
+      path,
+      `could not rename ${part} to ${path} (rename ${part} ${path}: ${renamed.message})`,
+    );
   if (logsSteps(ctx.start)) {
     const saved = yield* file({ type: 'list', path });
-    logSaved(ctx, path, saved.type === 'names' ? (saved.entries[0]?.bytes ?? 0) : 0, typeof told === 'string' ? told : '');
+    logSaved(
+      ctx,
+      path,
+      saved.type === 'names' ? (saved.entries[0]?.bytes ?? 0) : 0,
+      typeof told === 'string' ? told : '',
+    );
   }
   ctx.stdout(`Snapshot saved at ${path}\n`);
-  if (typeof told === 'string' && isFrom(ctx.start.profile, '3.6')) ctx.stdout(`Server version ${told}\n`);
+  if (typeof told === 'string' && isFrom(ctx.start.profile, '3.6'))
+    ctx.stdout(`Server version ${told}\n`);
   return exit();
 }
 
@@ -86,7 +119,13 @@ const fileCommands = (newer: boolean): readonly Command[] => [
     flags: newer ? [...RESTORE_FLAGS, ...NEWER_RESTORE_FLAGS] : RESTORE_FLAGS,
     run: newer ? moved('restore', restore) : restore,
   },
-  { name: 'status', use: '<filename>', short: 'Describes a snapshot file', flags: [], run: newer ? moved('status', status) : status },
+  {
+    name: 'status',
+    use: '<filename>',
+    short: 'Describes a snapshot file',
+    flags: [],
+    run: newer ? moved('status', status) : status,
+  },
 ];
 
 export const snapshotCommand = (profile: EtcdVersion): Command => ({

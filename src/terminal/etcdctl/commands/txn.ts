@@ -44,8 +44,16 @@ function* compareOf(_: ScriptContext, line: string): Generator<IoRequest, Compar
 function* txn(ctx: ScriptContext): Script {
   if (ctx.args.length > 0) fail(Exit.BadArgs, 'txn command does not accept argument');
   const compare: readonly Compare[] = yield* section(ctx, 'compares', compareOf);
-  const success: readonly RequestOp[] = yield* section(ctx, 'success requests (get, put, del)', parseOperation);
-  const failure: readonly RequestOp[] = yield* section(ctx, 'failure requests (get, put, del)', parseOperation);
+  const success: readonly RequestOp[] = yield* section(
+    ctx,
+    'success requests (get, put, del)',
+    parseOperation,
+  );
+  const failure: readonly RequestOp[] = yield* section(
+    ctx,
+    'failure requests (get, put, del)',
+    parseOperation,
+  );
   yield* connect(ctx);
   printTxn(ctx, yield* must(KVService.Txn, { compare, success, failure } satisfies TxnRequest));
   return exit();
@@ -55,6 +63,14 @@ export const txnCommand: Command = {
   name: 'txn',
   use: '[options]',
   short: 'Applies several requests at once, if comparisons hold',
-  flags: [{ name: 'interactive', shorthand: 'i', type: 'bool', fallback: 'false', usage: 'ask for each part' }],
+  flags: [
+    {
+      name: 'interactive',
+      shorthand: 'i',
+      type: 'bool',
+      fallback: 'false',
+      usage: 'ask for each part',
+    },
+  ],
   run: txn,
 };

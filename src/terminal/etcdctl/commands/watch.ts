@@ -69,7 +69,12 @@ const FLAGS: readonly FlagSpec[] = [
   { name: 'rev', type: 'int64', fallback: '0', usage: 'begin with this revision' },
   { name: 'prev-kv', type: 'bool', fallback: 'false', usage: 'print what each event replaced' },
 ];
-const PROGRESS_FLAG: FlagSpec = { name: 'progress-notify', type: 'bool', fallback: 'false', usage: 'print how far an idle watch has come' };
+const PROGRESS_FLAG: FlagSpec = {
+  name: 'progress-notify',
+  type: 'bool',
+  fallback: 'false',
+  usage: 'print how far an idle watch has come',
+};
 const INTERACTIVE_FLAG: FlagSpec = {
   name: 'interactive',
   shorthand: 'i',
@@ -83,20 +88,26 @@ function watchArgs(
   all: readonly string[],
   dash: number,
   env: Readonly<Record<string, string>>,
-): { readonly args: readonly string[]; readonly exec: readonly string[]; readonly problem: string } {
+): {
+  readonly args: readonly string[];
+  readonly exec: readonly string[];
+  readonly problem: string;
+} {
   const args = dash < 0 ? all : all.slice(0, dash);
   const exec = dash < 0 ? [] : all.slice(dash);
   const { ETCDCTL_WATCH_KEY: key = '', ETCDCTL_WATCH_RANGE_END: end = '' } = env;
   const refuse = (problem: string) => ({ args, exec, problem });
   if (dash >= 0 && exec.length === 0) return refuse(NO_COMMAND);
-  if (key !== '' && args.length > 0) return refuse('bad number of arguments (found conflicting environment key)');
+  if (key !== '' && args.length > 0)
+    return refuse('bad number of arguments (found conflicting environment key)');
   if (key !== '') return { args: end === '' ? [key] : [key, end], exec, problem: '' };
   return args.length === 0 ? refuse('bad number of arguments') : { args, exec, problem: '' };
 }
 const NO_COMMAND = 'bad number of arguments (found separator --, but no commands)';
 
 const TWO_ENDS = '`range_end` and `--prefix` are mutually exclusive';
-const hasTwoEnds = (args: readonly string[], flags: Flags): boolean => args.length === 2 && flags['prefix'] === true;
+const hasTwoEnds = (args: readonly string[], flags: Flags): boolean =>
+  args.length === 2 && flags['prefix'] === true;
 
 function makeWatcher(args: readonly string[], flags: Flags, exec: readonly string[]): Watcher {
   const [key = '', end] = args;
@@ -127,7 +138,11 @@ function createRequest(w: Watcher): Bytes {
 function* watch(ctx: ScriptContext): Script {
   if (flagBool(ctx, 'interactive')) {
     yield* connect(ctx);
-    return enterPhase('watch events', { watchers: [], inputEnded: false, children: 0 } satisfies WatchData);
+    return enterPhase('watch events', {
+      watchers: [],
+      inputEnded: false,
+      children: 0,
+    } satisfies WatchData);
   }
   const { args, exec, problem } = watchArgs(ctx.args, ctx.dash, ctx.start.env);
   if (problem !== '') fail(Exit.BadArgs, problem);
@@ -136,7 +151,11 @@ function* watch(ctx: ScriptContext): Script {
   yield* connect(ctx);
   yield* loginAgain(ctx);
   ctx.open(STREAM, WatchService.Watch.path, createRequest(watcher));
-  return enterPhase('watch events', { watchers: [watcher], inputEnded: true, children: 0 } satisfies WatchData);
+  return enterPhase('watch events', {
+    watchers: [watcher],
+    inputEnded: true,
+    children: 0,
+  } satisfies WatchData);
 }
 
 const again = (data: WatchData): PhaseResult => enterPhase('watch events', data);
@@ -170,8 +189,14 @@ function reopen(ctx: ScriptContext, data: WatchData): void {
   }
 }
 
-function onStreamEnd(ctx: ScriptContext, data: WatchData, error: ApiError | undefined): PhaseResult {
-  const lost = error === undefined || (error.code === Code.Unavailable && error.message !== ERRORS.NoLeader.message);
+function onStreamEnd(
+  ctx: ScriptContext,
+  data: WatchData,
+  error: ApiError | undefined,
+): PhaseResult {
+  const lost =
+    error === undefined ||
+    (error.code === Code.Unavailable && error.message !== ERRORS.NoLeader.message);
   if (!lost) return canceled(ctx, errorText(error));
   ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
   return again(data);
@@ -185,7 +210,11 @@ function canceled(ctx: ScriptContext, reason: string): never {
 /** A line of `watch -i`: `watch [flags] key [end] [-- command]`, or `progress`. */
 function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean): PhaseResult {
   // A line that the end of the input cuts short is not looked at.
-  if (end) return fail(Exit.InvalidInput, `${ctx.start.profile === '3.4.23' ? 'Error' : 'error'} reading watch request line: EOF`);
+  if (end)
+    return fail(
+      Exit.InvalidInput,
+      `${ctx.start.profile === '3.4.23' ? 'Error' : 'error'} reading watch request line: EOF`,
+    );
   const words = lineWords(line);
   const [name = '', ...rest] = words;
   const refuse = (problem: string): PhaseResult => {
@@ -194,13 +223,20 @@ function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean)
   };
   if (words.length === 0) return refuse(`Invalid command: ${line} (watch and progress supported)`);
   if (name === 'progress') {
-    if (data.watchers.length > 0) ctx.send(STREAM, WatchRequest.encode({ requestUnion: { type: 'progressRequest', value: {} } }).finish());
+    if (data.watchers.length > 0)
+      ctx.send(
+        STREAM,
+        WatchRequest.encode({ requestUnion: { type: 'progressRequest', value: {} } }).finish(),
+      );
     return again(data);
   }
   if (name !== 'watch') return refuse(`Invalid command ${line} (only support watch)`);
   if (rest.length === 0 && (ctx.start.env['ETCDCTL_WATCH_KEY'] ?? '') === '')
     return refuse(`Invalid command ${line} (command type or key is not provided)`);
-  const parsed = parseFlags(rest, ctx.start.profile === '3.4.23' ? FLAGS : [...FLAGS, PROGRESS_FLAG]);
+  const parsed = parseFlags(
+    rest,
+    ctx.start.profile === '3.4.23' ? FLAGS : [...FLAGS, PROGRESS_FLAG],
+  );
   if (parsed.type === 'error') return fail(Exit.BadArgs, parsed.message);
   const { args, exec, problem } = watchArgs(parsed.args, parsed.dash, ctx.start.env);
   if (problem === NO_COMMAND) return fail(Exit.BadArgs, problem);
@@ -221,8 +257,12 @@ function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): Phas
     if (r.canceled) return onCanceled(ctx, data, r, at);
     // From the revision at which it was made, and not after it: if the stream breaks before an event comes, that
     // revision's own is told (clientv3/watch.go).
-    const nextRevision = created.nextRevision === 0n ? (r.header?.revision ?? 0n) : created.nextRevision;
-    return again({ ...data, watchers: data.watchers.with(at, { ...created, id: r.watchId, nextRevision }) });
+    const nextRevision =
+      created.nextRevision === 0n ? (r.header?.revision ?? 0n) : created.nextRevision;
+    return again({
+      ...data,
+      watchers: data.watchers.with(at, { ...created, id: r.watchId, nextRevision }),
+    });
   }
   const at = data.watchers.findIndex((w) => w.id === r.watchId);
   const watcher = data.watchers[at];
@@ -233,7 +273,13 @@ function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): Phas
   const last = events.at(-1);
   if (last === undefined) return again(data);
   printWatch(ctx, { ...r, events });
-  const next = { ...data, watchers: data.watchers.with(at, { ...watcher, nextRevision: (last.kv?.modRevision ?? 0n) + 1n }) };
+  const next = {
+    ...data,
+    watchers: data.watchers.with(at, {
+      ...watcher,
+      nextRevision: (last.kv?.modRevision ?? 0n) + 1n,
+    }),
+  };
   if (watcher.exec.length === 0) return again(next);
   const runs = events.map((e) => ({
     ETCD_WATCH_REVISION: String(r.header?.revision ?? 0n),
@@ -251,12 +297,19 @@ function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): Phas
   const told = r.watchId === -1n ? data.watchers.filter((w) => w.id !== undefined).length : 1;
   ctx.stdout(`progress notify: ${revision}\n`.repeat(told));
   const reached = data.watchers.map((w) =>
-    (r.watchId === -1n || w.id === r.watchId) && w.nextRevision <= revision ? { ...w, nextRevision: revision + 1n } : w,
+    (r.watchId === -1n || w.id === r.watchId) && w.nextRevision <= revision
+      ? { ...w, nextRevision: revision + 1n }
+      : w,
   );
   return again({ ...data, watchers: reached });
 }
 
-function onCanceled(ctx: ScriptContext, data: WatchData, r: WatchResponse, at: number): PhaseResult {
+function onCanceled(
+  ctx: ScriptContext,
+  data: WatchData,
+  r: WatchResponse,
+  at: number,
+): PhaseResult {
   printWatch(ctx, r);
   const reason =
     r.compactRevision !== 0n
@@ -280,8 +333,13 @@ function* watchExec(ctx: ScriptContext, plain: Serializable): Script {
   ctx.spawn(children, command, { ...ctx.start.env, ...env });
   const ended = yield { type: 'child', child: children };
   const error = ended.type === 'child' ? childError(command[0] ?? '', ended.event) : undefined;
-  if (error !== undefined) return stop(Exit.Error, `command [${command.map(goQuote).join(' ')}] error (${error})\n`);
-  return enterPhase('watch exec', { next: { ...next, children }, command, runs: rest } satisfies ExecData);
+  if (error !== undefined)
+    return stop(Exit.Error, `command [${command.map(goQuote).join(' ')}] error (${error})\n`);
+  return enterPhase('watch exec', {
+    next: { ...next, children },
+    command,
+    runs: rest,
+  } satisfies ExecData);
 }
 
 /** @param newer whether the modelled release is 3.5 or later */

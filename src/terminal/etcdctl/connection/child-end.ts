@@ -14,9 +14,15 @@ const SIGNALS: ReadonlyMap<number, string> = new Map([
  * @param program its name
  * @param signalled whether a signal was on its way: an exit of 130 means no other thing then
  */
-export function childError(program: string, event: ChildEvent, signalled = false): string | undefined {
+export function childError(
+  program: string,
+  event: ChildEvent,
+  signalled = false,
+): string | undefined {
   if (event.type === 'failed') return `exec: ${goQuote(program)}: ${event.message}`;
   if (event.type !== 'exit' || event.code === 0) return undefined;
   const signal = SIGNALS.get(event.code);
-  return signal !== undefined && (signalled || event.code === 137) ? `signal: ${signal}` : `exit status ${event.code}`;
+  return signal !== undefined && (signalled || event.code === 137)
+    ? `signal: ${signal}`
+    : `exit status ${event.code}`;
 }

@@ -22,7 +22,13 @@ export function stampOf({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now:
  * A line for stderr, or ''. What kept a connection from coming about is always said: nothing else does.
  * @param address where the last attempt went to
  */
-export function failureLine({ start, phase }: Command, now: number, call: UnaryCall, error: ApiError, address: string): string {
+export function failureLine(
+  { start, phase }: Command,
+  now: number,
+  call: UnaryCall,
+  error: ApiError,
+  address: string,
+): string {
   const isOld = start.profile === '3.4.23';
   const isWanted = !isOld && LEVELS.has((start.env['ETCD_CLIENT_DEBUG'] ?? '').toLowerCase());
   const isUnconnected = call.failure !== undefined && codeName(error.code) === 'DeadlineExceeded';
@@ -33,9 +39,13 @@ export function failureLine({ start, phase }: Command, now: number, call: UnaryC
     level: 'warn',
     ts: stampOf(start, now),
     ...(isOld ? {} : { logger: phase === 'endpoint health' ? 'client' : 'etcd-client' }),
-    caller: isOld ? 'clientv3/retry_interceptor.go:62' : `v3/retry_interceptor.go:${isNewest ? 68 : 63}`,
+    caller: isOld
+      ? 'clientv3/retry_interceptor.go:62'
+      : `v3/retry_interceptor.go:${isNewest ? 68 : 63}`,
     msg: 'retrying of unary invoker failed',
-    target: isOld ? `endpoint://client-00000000-0000-4000-8000-000000000000/${host}` : `etcd-endpoints://0xc000126000/${host}`,
+    target: isOld
+      ? `endpoint://client-00000000-0000-4000-8000-000000000000/${host}`
+      : `etcd-endpoints://0xc000126000/${host}`,
     ...(isNewest ? { peer: peerOf(call, error, address), method: call.method } : {}),
     attempt: call.retries ?? 0,
     error: `rpc error: code = ${codeName(error.code)} desc = ${reasonOf(call, error, address, start.profile)}`,

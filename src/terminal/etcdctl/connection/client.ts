@@ -9,7 +9,13 @@
 
 import type { CallManner } from '#terminal/etcdctl/script.ts';
 import { Code, errorFromStatus, ERRORS, type ApiError } from '#etcd/api/errors.ts';
-import { AuthService, ClusterService, KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
+import {
+  AuthService,
+  ClusterService,
+  KVService,
+  LeaseService,
+  MaintenanceService,
+} from '#etcd/api/rpc.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
@@ -43,7 +49,12 @@ export type CallStep =
   | { readonly type: 'wait'; readonly call: UnaryCall }
   | { readonly type: 'attempt'; readonly call: UnaryCall }
   | { readonly type: 'pause'; readonly call: UnaryCall; readonly afterMicros: number }
-  | { readonly type: 'done'; readonly call: UnaryCall; readonly body: Bytes; readonly error: ApiError | undefined };
+  | {
+      readonly type: 'done';
+      readonly call: UnaryCall;
+      readonly body: Bytes;
+      readonly error: ApiError | undefined;
+    };
 
 /** gRPC's first pause before it dials again, µs. */
 export const REDIAL_MICROS = 1_000_000;
@@ -69,7 +80,11 @@ const REPEATABLE: ReadonlySet<string> = new Set([
 ]);
 
 /** A connection that broke under a call. */
-export const TRANSPORT_CLOSING: ApiError = { code: Code.Unavailable, message: 'transport is closing', effect: 'unknown' };
+export const TRANSPORT_CLOSING: ApiError = {
+  code: Code.Unavailable,
+  message: 'transport is closing',
+  effect: 'unknown',
+};
 
 const next = (call: UnaryCall): UnaryCall => ({
   ...call,
@@ -92,7 +107,9 @@ export function onCallEvent(call: UnaryCall, event: CallEvent): CallStep {
       return { type: 'wait', call: { ...call, response: event.body } };
     case 'end': {
       const error = errorFromStatus(event.code, event.message);
-      return error === undefined ? { type: 'done', call, body: call.response, error: undefined } : failed(call, error);
+      return error === undefined
+        ? { type: 'done', call, body: call.response, error: undefined }
+        : failed(call, error);
     }
     case 'refused': {
       const refused = call.refused + 1;
@@ -109,4 +126,9 @@ export function onCallEvent(call: UnaryCall, event: CallEvent): CallStep {
 }
 
 /** The command's timeout passed. */
-export const onDeadline = (call: UnaryCall): CallStep => ({ type: 'done', call, body: EMPTY_BYTES, error: ERRORS.DeadlineExceeded });
+export const onDeadline = (call: UnaryCall): CallStep => ({
+  type: 'done',
+  call,
+  body: EMPTY_BYTES,
+  error: ERRORS.DeadlineExceeded,
+});

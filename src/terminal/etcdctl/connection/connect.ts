@@ -38,7 +38,12 @@ function warnOfVariables(ctx: ScriptContext): void {
   const { start } = ctx;
   if (!isFrom(start.profile, '3.5')) return;
   const isNewer = isFrom(start.profile, '3.6');
-  const known = [...GLOBAL_NAMES, 'watch-key', 'watch-range-end', ...(isNewer ? ['max-request-bytes', 'max-recv-bytes'] : ['api'])];
+  const known = [
+    ...GLOBAL_NAMES,
+    'watch-key',
+    'watch-range-end',
+    ...(isNewer ? ['max-request-bytes', 'max-recv-bytes'] : ['api']),
+  ];
   for (const [name, value] of Object.entries(start.env)) {
     if (!name.startsWith('ETCDCTL_') || known.some((flag) => variableOf(flag) === name)) continue;
     const fields = {
@@ -51,9 +56,15 @@ function warnOfVariables(ctx: ScriptContext): void {
 }
 
 /** Endpoints by the records of a domain. With none left, those of the flag are asked. */
-function* discovered(ctx: ScriptContext, domain: string): Generator<IoRequest, readonly string[], IoResult> {
+function* discovered(
+  ctx: ScriptContext,
+  domain: string,
+): Generator<IoRequest, readonly string[], IoResult> {
   const answer = yield { type: 'file', request: { type: 'read', path: ZONE_FILE } };
-  const zone = answer.type === 'file' && answer.answer.type === 'data' ? fromUtf8(answer.answer.data) : undefined;
+  const zone =
+    answer.type === 'file' && answer.answer.type === 'data'
+      ? fromUtf8(answer.answer.data)
+      : undefined;
   const service = flagString(ctx, 'discovery-srv-name');
   const suffix = service === '' ? '' : `-${service}`;
   const secure = lookUpService(zone ?? '', `etcd-client-ssl${suffix}`, domain);
@@ -63,7 +74,9 @@ function* discovered(ctx: ScriptContext, domain: string): Generator<IoRequest, r
     return stop(Exit.Error, `Error: dns lookup errors: ${secure} and ${plain}\n${hint}`);
   }
   const urls = (scheme: string, records: typeof secure): readonly string[] =>
-    typeof records === 'string' ? [] : records.map(({ target, port }) => `${scheme}://${target}:${port}`);
+    typeof records === 'string'
+      ? []
+      : records.map(({ target, port }) => `${scheme}://${target}:${port}`);
   const open = urls('http', plain);
   if (flagBool(ctx, 'insecure-discovery')) return [...urls('https', secure), ...open];
   for (const url of open) ctx.stderr(`ignoring discovered insecure endpoint ${goQuote(url)}\n`);
@@ -73,7 +86,11 @@ function* discovered(ctx: ScriptContext, domain: string): Generator<IoRequest, r
 /** `--debug`: the global flags as the variables that they could be. What gRPC logs besides is left out. */
 function tellSettings(ctx: ScriptContext): void {
   const shown = (value: FlagValue | undefined): string =>
-    isList(value) ? `[${value.join(',')}]` : typeof value === 'number' ? formatDuration(value) : String(value ?? '');
+    isList(value)
+      ? `[${value.join(',')}]`
+      : typeof value === 'number'
+        ? formatDuration(value)
+        : String(value ?? '');
   const lines = GLOBAL_NAMES.map((name) => `${variableOf(name)}=${shown(ctx.flags[name])}\n`);
   ctx.stderr(lines.join(''));
 }
@@ -118,7 +135,9 @@ export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResul
  * Who logs in, by `--user` and `--password`; undefined without a user, and without a password, with which the client
  * does not even try.
  */
-function* credentials(ctx: ScriptContext): Generator<IoRequest, AuthenticateRequest | undefined, IoResult> {
+function* credentials(
+  ctx: ScriptContext,
+): Generator<IoRequest, AuthenticateRequest | undefined, IoResult> {
   const user = flagString(ctx, 'user');
   if (user === '' || !canLogin(ctx)) return undefined;
   const given = flagString(ctx, 'password');
@@ -135,11 +154,16 @@ function* credentials(ctx: ScriptContext): Generator<IoRequest, AuthenticateRequ
 /** Takes the token of a login. Without authentication the client goes on without one. @returns why there is none */
 function takeToken(ctx: ScriptContext, result: Result<AuthenticateResponse>): string | undefined {
   if (result.ok && canLogin(ctx)) ctx.setToken(result.value.token);
-  return result.ok || result.error.message === 'etcdserver: authentication is not enabled' ? undefined : errorText(result.error);
+  return result.ok || result.error.message === 'etcdserver: authentication is not enabled'
+    ? undefined
+    : errorText(result.error);
 }
 
 /** Ends the command when it cannot work at all. @param code where the login fails */
-export function* connect(ctx: ScriptContext, code: number = Exit.BadConnection): Generator<IoRequest, void, IoResult> {
+export function* connect(
+  ctx: ScriptContext,
+  code: number = Exit.BadConnection,
+): Generator<IoRequest, void, IoResult> {
   yield* prepare(ctx);
   const login = yield* credentials(ctx);
   if (login === undefined) return;
@@ -155,7 +179,12 @@ export function* loginAtEach(
   const login = yield* credentials(ctx);
   if (login === undefined) return new Map();
   const { path, request } = AuthService.Authenticate;
-  const answer = yield { type: 'calls', method: path, body: request.encode(login).finish(), endpoints };
+  const answer = yield {
+    type: 'calls',
+    method: path,
+    body: request.encode(login).finish(),
+    endpoints,
+  };
   const answers = answer.type === 'calls' ? answer.answers : [];
   return new Map(
     answers.flatMap((each) => {
@@ -169,7 +198,10 @@ export function* loginAtEach(
  * From 3.5 on the client logs in once more for each stream, and at each member that it turns to by itself: entries of
  * the log, each of them.
  */
-export function* loginAgain(ctx: ScriptContext, endpoint?: string): Generator<IoRequest, void, IoResult> {
+export function* loginAgain(
+  ctx: ScriptContext,
+  endpoint?: string,
+): Generator<IoRequest, void, IoResult> {
   const isAsked = flagString(ctx, 'password') === '' && !flagString(ctx, 'user').includes(':');
   const login = ctx.start.profile === '3.4.23' || isAsked ? undefined : yield* credentials(ctx);
   if (login !== undefined) takeToken(ctx, yield* call(AuthService.Authenticate, login, endpoint));

@@ -5,12 +5,16 @@ import type { IoResult, IoRequest, ScriptContext } from '#terminal/etcdctl/scrip
 
 /** What hiding the input leaves behind: a newline, and off a terminal the complaints of stty. */
 function leaveTraces(ctx: ScriptContext): void {
-  if (ctx.start.columns === 0) ctx.stderr("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
+  if (ctx.start.columns === 0)
+    ctx.stderr("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
   ctx.stdout('\n');
 }
 
 /** Asks for a line; '' at the end of the input. */
-export function* readHidden(ctx: ScriptContext, prompt: string): Generator<IoRequest, string, IoResult> {
+export function* readHidden(
+  ctx: ScriptContext,
+  prompt: string,
+): Generator<IoRequest, string, IoResult> {
   ctx.stdout(prompt);
   const line = yield { type: 'line' };
   leaveTraces(ctx);

@@ -7,7 +7,14 @@ import type { ProgramEffect } from '#terminal/program.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
 import type { Offer } from '#terminal/etcdctl/connection/secure.ts';
 import type { HttpCall, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
-import type { IoResult, IoRequest, CallAnswer, CallManner, CommandLine, ScriptContext } from '#terminal/etcdctl/script.ts';
+import type {
+  IoResult,
+  IoRequest,
+  CallAnswer,
+  CallManner,
+  CommandLine,
+  ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
 /** A second cluster: where it is, and how one is let in. */
 export interface Destination {
@@ -58,7 +65,13 @@ export interface RunnerState extends CommandLine {
 /** What a script did since its last answer. */
 export type Operation =
   | { readonly type: 'effect'; readonly effect: ProgramEffect }
-  | { readonly type: 'open'; readonly stream: number; readonly method: string; readonly body: Bytes; readonly endpoint: string | undefined }
+  | {
+      readonly type: 'open';
+      readonly stream: number;
+      readonly method: string;
+      readonly body: Bytes;
+      readonly endpoint: string | undefined;
+    }
   | { readonly type: 'send'; readonly stream: number; readonly body: Bytes }
   | { readonly type: 'close'; readonly stream: number }
   | { readonly type: 'request'; readonly request: number; readonly of: HttpRequest }

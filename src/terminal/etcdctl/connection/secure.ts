@@ -30,20 +30,29 @@ interface Names {
 const OWN: Names = { cacert: 'cacert', cert: 'cert', key: 'key', insecure: 'insecure-transport' };
 
 /** A file's text; undefined if it is not there and need not be. */
-function* read(path: string, isNeeded: boolean): Generator<IoRequest, string | undefined, IoResult> {
+function* read(
+  path: string,
+  isNeeded: boolean,
+): Generator<IoRequest, string | undefined, IoResult> {
   const answer = yield { type: 'file', request: { type: 'read', path } };
   if (answer.type === 'file' && answer.answer.type === 'data') return fromUtf8(answer.answer.data);
-  const reason = answer.type === 'file' && answer.answer.type === 'error' ? answer.answer.message : 'is a directory';
+  const reason =
+    answer.type === 'file' && answer.answer.type === 'error'
+      ? answer.answer.message
+      : 'is a directory';
   return isNeeded ? fail(Exit.BadArgs, `open ${path}: ${reason}`) : undefined;
 }
 
-const must = <T>(loaded: Loaded<T>): T => (loaded.type === 'ok' ? loaded.value : fail(Exit.BadArgs, loaded.message));
+const must = <T>(loaded: Loaded<T>): T =>
+  loaded.type === 'ok' ? loaded.value : fail(Exit.BadArgs, loaded.message);
 
 /** Says that certificates of a runbook are not used. */
 function waive(ctx: ScriptContext, names: readonly string[]): 'waived' {
   const list = names.map((name) => `--${name}`).join(', ');
   const verb = names.length === 1 ? 'has' : 'have';
-  ctx.stderr(`note: ${list} ${verb} no effect here: members speak plain http and are found by --endpoints\n`);
+  ctx.stderr(
+    `note: ${list} ${verb} no effect here: members speak plain http and are found by --endpoints\n`,
+  );
   return 'waived';
 }
 
@@ -51,13 +60,23 @@ function waive(ctx: ScriptContext, names: readonly string[]): 'waived' {
  * Reads the files that the flags name. Undefined: no flag asks for TLS. Where no member speaks it, lines of runbooks
  * work without: files that are not there are passed over.
  */
-export function* readOffer(ctx: ScriptContext, names: Names = OWN): Generator<IoRequest, Offer | 'waived' | undefined, IoResult> {
+export function* readOffer(
+  ctx: ScriptContext,
+  names: Names = OWN,
+): Generator<IoRequest, Offer | 'waived' | undefined, IoResult> {
   const isNeeded = ctx.start.hasTls === true;
   const isTrusting = flagBool(ctx, 'insecure-skip-tls-verify');
-  const given = [names.cacert, names.cert, names.key].filter((name) => flagString(ctx, name) !== '');
-  if (given.length === 0 && flagBool(ctx, names.insecure)) return isTrusting && !isNeeded ? 'waived' : undefined;
+  const given = [names.cacert, names.cert, names.key].filter(
+    (name) => flagString(ctx, name) !== '',
+  );
+  if (given.length === 0 && flagBool(ctx, names.insecure))
+    return isTrusting && !isNeeded ? 'waived' : undefined;
   if (given.length === 0 && !isNeeded) return 'waived';
-  const [cacert, cert, key] = [flagString(ctx, names.cacert), flagString(ctx, names.cert), flagString(ctx, names.key)];
+  const [cacert, cert, key] = [
+    flagString(ctx, names.cacert),
+    flagString(ctx, names.cert),
+    flagString(ctx, names.key),
+  ];
   const texts = new Map<string, string>();
   const isHalf = (cert === '') !== (key === '');
   const half = `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`;
@@ -68,12 +87,14 @@ export function* readOffer(ctx: ScriptContext, names: Names = OWN): Generator<Io
     texts.set(path, text);
   }
   if (isHalf) return fail(Exit.BadArgs, half);
-  const certificate = cert === '' ? undefined : must(readPair(texts.get(cert) ?? '', texts.get(key) ?? ''));
+  const certificate =
+    cert === '' ? undefined : must(readPair(texts.get(cert) ?? '', texts.get(key) ?? ''));
   const authorities = cacert === '' ? [] : must(readAuthorities(texts.get(cacert) ?? ''));
   return { library: libraryOf(ctx), authorities, certificate, isTrusting };
 }
 
-const libraryOf = ({ start }: CommandLine): Offer['library'] => (start.profile === '3.4.23' ? 'go-1.19' : 'go');
+const libraryOf = ({ start }: CommandLine): Offer['library'] =>
+  start.profile === '3.4.23' ? 'go-1.19' : 'go';
 
 /**
  * Where an endpoint is and how it is spoken to: `http://` never with TLS, `https://` always, and no scheme as the flags
@@ -86,8 +107,14 @@ export function dial(
 ): { readonly endpoint: string; readonly connection?: Connection } {
   const address = endpoint.replace(/^[a-z]+:\/\//, '').replace(/(?<!\/)\/+$/, '');
   if (offer === 'waived') return { endpoint: address };
-  const isSecure = endpoint.startsWith('https://') || (offer !== undefined && !endpoint.startsWith('http://'));
+  const isSecure =
+    endpoint.startsWith('https://') || (offer !== undefined && !endpoint.startsWith('http://'));
   if (!isSecure) return { endpoint: address, connection: 'plain' };
-  const nobody: Offer = { library: libraryOf(command), authorities: [], certificate: undefined, isTrusting: false };
+  const nobody: Offer = {
+    library: libraryOf(command),
+    authorities: [],
+    certificate: undefined,
+    isTrusting: false,
+  };
   return { endpoint: `https://${address}`, connection: offer ?? nobody };
 }

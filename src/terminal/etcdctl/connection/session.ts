@@ -25,10 +25,22 @@ import {
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { Exit, fail, must, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  Exit,
+  fail,
+  must,
+  type IoResult,
+  type IoRequest,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 
 /** A claim under a name; plain data. */
-export type Claim = { readonly prefix: Bytes; readonly key: Bytes; readonly lease: bigint; readonly revision: bigint };
+export type Claim = {
+  readonly prefix: Bytes;
+  readonly key: Bytes;
+  readonly lease: bigint;
+  readonly revision: bigint;
+};
 
 export const KEEP_ALIVE_STREAM = 1;
 export const WATCH_STREAM = 2;
@@ -42,7 +54,11 @@ export const claimOf = (data: Serializable): Claim => data as Claim; // only pha
 const renewal = (lease: bigint): Bytes => LeaseKeepAliveRequest.encode({ ID: lease }).finish();
 
 /** Grants a session's lease and begins to keep it alive. */
-export function* openSession(ctx: ScriptContext, ttlSeconds: bigint, isShort = false): Generator<IoRequest, bigint, IoResult> {
+export function* openSession(
+  ctx: ScriptContext,
+  ttlSeconds: bigint,
+  isShort = false,
+): Generator<IoRequest, bigint, IoResult> {
   yield* connect(ctx);
   const grant = yield* must(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttlSeconds }));
   if (!isShort) yield* loginAgain(ctx);
@@ -57,7 +73,8 @@ export function* openSession(ctx: ScriptContext, ttlSeconds: bigint, isShort = f
 export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResult): boolean {
   if (event.type === 'timer') {
     if (event.timer === RENEW_TIMER) ctx.send(KEEP_ALIVE_STREAM, renewal(lease));
-    if (event.timer === REOPEN_TIMER) ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(lease));
+    if (event.timer === REOPEN_TIMER)
+      ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(lease));
   }
   if (event.type === 'stream-end' && event.stream === KEEP_ALIVE_STREAM) {
     ctx.cancelTimer(RENEW_TIMER);
@@ -90,14 +107,27 @@ const lastBefore = (claim: Claim): RangeRequest =>
   });
 
 /** Puts the claim's key unless it is there already. */
-export function* makeClaim(name: string, lease: bigint, value: Bytes): Generator<IoRequest, Claim, IoResult> {
+export function* makeClaim(
+  name: string,
+  lease: bigint,
+  value: Bytes,
+): Generator<IoRequest, Claim, IoResult> {
   const prefix = bytesOfText(`${name}/`);
   const key = concatBytes([prefix, bytesOfText(lease.toString(16))]);
-  const put: RequestOp = { request: { type: 'requestPut', value: PutRequest.create({ key, value, lease }) } };
+  const put: RequestOp = {
+    request: { type: 'requestPut', value: PutRequest.create({ key, value, lease }) },
+  };
   const get: RequestOp = { request: { type: 'requestRange', value: RangeRequest.create({ key }) } };
   const owner: RequestOp = { request: { type: 'requestRange', value: firstUnder(prefix) } };
-  const absent = Compare.create({ key, target: Compare_CompareTarget.CREATE, targetUnion: { type: 'createRevision', value: 0n } });
-  const r = yield* must(KVService.Txn, TxnRequest.create({ compare: [absent], success: [put, owner], failure: [get, owner] }));
+  const absent = Compare.create({
+    key,
+    target: Compare_CompareTarget.CREATE,
+    targetUnion: { type: 'createRevision', value: 0n },
+  });
+  const r = yield* must(
+    KVService.Txn,
+    TxnRequest.create({ compare: [absent], success: [put, owner], failure: [get, owner] }),
+  );
   const found = r.responses[0]?.response;
   const existing = found?.type === 'responseRange' ? found.value.kvs[0]?.createRevision : undefined;
   return { prefix, key, lease, revision: (r.succeeded ? r.header?.revision : existing) ?? 0n };
@@ -107,12 +137,22 @@ export function* makeClaim(name: string, lease: bigint, value: Bytes): Generator
  * Looks for an older claim and, if there is one, watches its key.
  * @returns whether the claim has become the oldest
  */
-export function* isOldest(ctx: ScriptContext, claim: Claim): Generator<IoRequest, boolean, IoResult> {
+export function* isOldest(
+  ctx: ScriptContext,
+  claim: Claim,
+): Generator<IoRequest, boolean, IoResult> {
   const r = yield* must(KVService.Range, lastBefore(claim));
   const [before] = r.kvs;
   if (before === undefined) return true;
-  const value = WatchCreateRequest.create({ key: before.key, startRevision: (r.header?.revision ?? 0n) + 1n });
-  ctx.open(WATCH_STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
+  const value = WatchCreateRequest.create({
+    key: before.key,
+    startRevision: (r.header?.revision ?? 0n) + 1n,
+  });
+  ctx.open(
+    WATCH_STREAM,
+    WatchService.Watch.path,
+    WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
+  );
   return false;
 }
 

@@ -82,8 +82,10 @@ const PLACES: Readonly<Record<string, string>> = {
 /** The same for those that do not connect by `mustClientFromCmd`. */
 const OTHER_PLACES: Readonly<Record<string, string>> = {
   'endpoint health': 'epHealthCommandFunc ep_command.go:96',
-  'move-leader': 'clientConfigFromCmd global.go:129, transferLeadershipCommandFunc move_leader_command.go:46',
-  'snapshot save': 'clientConfigFromCmd global.go:129, mustClientCfgFromCmd global.go:166, snapshotSaveCommandFunc snapshot_command.go:112',
+  'move-leader':
+    'clientConfigFromCmd global.go:129, transferLeadershipCommandFunc move_leader_command.go:46',
+  'snapshot save':
+    'clientConfigFromCmd global.go:129, mustClientCfgFromCmd global.go:166, snapshotSaveCommandFunc snapshot_command.go:112',
   'check perf': 'clientConfigFromCmd global.go:129, newCheckPerfCommand check.go:155',
   'check datascale': 'clientConfigFromCmd global.go:129, newCheckDatascaleCommand check.go:328',
 };
@@ -91,12 +93,15 @@ const OTHER_PLACES: Readonly<Record<string, string>> = {
 /** The stack as Go's logger writes it, from the check to the start of the program. */
 function stackOf(command: string): string {
   const other = OTHER_PLACES[command];
-  const own = other ?? `clientConfigFromCmd global.go:129, mustClientFromCmd global.go:175, ${PLACES[command] ?? ''}`;
+  const own =
+    other ??
+    `clientConfigFromCmd global.go:129, mustClientFromCmd global.go:175, ${PLACES[command] ?? ''}`;
   const frame = (text: string, name: string, folder: string): string => {
     const [method = '', place = ''] = text.split(' ');
     return `${name}.${method}\n\t${folder}/${place}`;
   };
-  const all = (texts: string, name: string, folder = name): readonly string[] => texts.split(', ').map((text) => frame(text, name, folder));
+  const all = (texts: string, name: string, folder = name): readonly string[] =>
+    texts.split(', ').map((text) => frame(text, name, folder));
   return [
     ...all('verifyEnv flag.go:85, SetPflagsFromEnv flag.go:63', 'go.etcd.io/etcd/pkg/flags'),
     ...all(own, 'go.etcd.io/etcd/etcdctl/ctlv3/command'),

@@ -32,7 +32,9 @@ export function takeAnswer(s: RunnerState, ask: IoRequest): IoResult | undefined
       return answer === undefined ? undefined : { type: 'file', answer };
     }
     case 'called': {
-      const at = s.pending.findIndex((a) => a.type === 'timer' || (a.type === 'called' && a.lane === ask.lane));
+      const at = s.pending.findIndex(
+        (a) => a.type === 'timer' || (a.type === 'called' && a.lane === ask.lane),
+      );
       const answer = s.pending[at];
       if (answer !== undefined) s.pending = s.pending.toSpliced(at, 1);
       return answer;

@@ -39,10 +39,20 @@ function limitOf({ flags }: RunnerState, name: string): number | undefined {
   return typeof bytes === 'bigint' && bytes > 0n ? Number(bytes) : undefined;
 }
 
-function tooLarge(call: UnaryCall, what: 'request' | 'answer', bytes: number, limit: number): CallStep {
+function tooLarge(
+  call: UnaryCall,
+  what: 'request' | 'answer',
+  bytes: number,
+  limit: number,
+): CallStep {
   const message = `${what === 'request' ? 'trying to send' : 'grpc: received'} message larger than max (${bytes} vs. ${limit})`;
   const effect = what === 'request' ? 'definite' : 'unknown';
-  return { type: 'done', call, body: EMPTY_BYTES, error: { code: Code.ResourceExhausted, message, effect } };
+  return {
+    type: 'done',
+    call,
+    body: EMPTY_BYTES,
+    error: { code: Code.ResourceExhausted, message, effect },
+  };
 }
 
 /** Works on the state of one step; lives no longer than it. */
@@ -52,7 +62,12 @@ export class Transport {
   readonly #emit: (effect: ProgramEffect) => void;
   readonly #enqueue: (answer: IoResult) => void;
 
-  constructor(state: RunnerState, now: SimTime, emit: (effect: ProgramEffect) => void, enqueue: (answer: IoResult) => void) {
+  constructor(
+    state: RunnerState,
+    now: SimTime,
+    emit: (effect: ProgramEffect) => void,
+    enqueue: (answer: IoResult) => void,
+  ) {
     this.#state = state;
     this.#now = now;
     this.#emit = emit;
@@ -70,7 +85,8 @@ export class Transport {
         ask.endpoint === undefined ? endpointsOf(s) : [ask.endpoint],
         ask.endpoint === undefined ? s.pinned : 0,
       );
-    if (ask.type === 'calls') for (const endpoint of ask.endpoints) this.startCall(0, ask.method, ask.body, [endpoint], 0);
+    if (ask.type === 'calls')
+      for (const endpoint of ask.endpoints) this.startCall(0, ask.method, ask.body, [endpoint], 0);
   }
 
   /** Starts a call whose end comes through `next`. */
@@ -78,11 +94,25 @@ export class Transport {
     const { destination, pinned } = this.#state;
     const endpoints = endpointsOf(this.#state);
     const isOther = manner?.side === 'destination' && destination !== undefined;
-    this.startCall(lane, method, body, isOther ? [destination.endpoint] : endpoints, isOther ? 0 : pinned, manner);
+    this.startCall(
+      lane,
+      method,
+      body,
+      isOther ? [destination.endpoint] : endpoints,
+      isOther ? 0 : pinned,
+      manner,
+    );
   }
 
   /** Starts a unary call. @param lane see {@link UnaryCall} */
-  startCall(lane: number, method: string, body: Bytes, endpoints: readonly string[], index: number, manner?: CallManner): void {
+  startCall(
+    lane: number,
+    method: string,
+    body: Bytes,
+    endpoints: readonly string[],
+    index: number,
+    manner?: CallManner,
+  ): void {
     const s = this.#state;
     const id = s.nextCall++;
     const call: UnaryCall = {
@@ -102,7 +132,8 @@ export class Transport {
     const limit = limitOf(s, 'max-request-bytes') ?? SEND_BYTES_MAX;
     if (body.length > limit) return this.#carryOut(tooLarge(call, 'request', body.length, limit));
     if (s.timeoutMicros <= 0 && manner?.patient !== true) return this.#carryOut(onDeadline(call));
-    if (manner?.patient !== true) this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id, afterMicros: s.timeoutMicros });
+    if (manner?.patient !== true)
+      this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id, afterMicros: s.timeoutMicros });
     this.#carryOut({ type: 'attempt', call });
   }
 
@@ -129,21 +160,32 @@ export class Transport {
       });
       this.#emit({ type: 'half-close', call: attempt });
     }
-    if (step.type === 'pause') this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id + 1, afterMicros: step.afterMicros });
+    if (step.type === 'pause')
+      this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id + 1, afterMicros: step.afterMicros });
     if (step.type !== 'done') {
       s.calls = s.calls.map((c) => (c.id === id ? call : c));
       return;
     }
     const limit = limitOf(s, 'max-recv-bytes') ?? Infinity;
-    if (step.body.length > limit) return this.#carryOut(tooLarge(call, 'answer', step.body.length, limit));
+    if (step.body.length > limit)
+      return this.#carryOut(tooLarge(call, 'answer', step.body.length, limit));
     s.calls = s.calls.filter((c) => c.id !== id);
     this.#emit({ type: 'cancel-timer', timer: CALL_TIMERS + 2 * id });
     if (call.attempt === 0) this.#emit({ type: 'cancel-timer', timer: CALL_TIMERS + 2 * id + 1 });
     const endpoint = call.endpoints[call.index] ?? '';
-    const said = step.error === undefined ? '' : failureLine(s, this.#now, call, step.error, dial(s, s.offer, endpoint).endpoint);
+    const said =
+      step.error === undefined
+        ? ''
+        : failureLine(s, this.#now, call, step.error, dial(s, s.offer, endpoint).endpoint);
     if (said !== '') this.#emit({ type: 'stderr', data: bytesOfText(said) });
     if (step.error === undefined && call.endpoints === endpointsOf(s)) s.pinned = call.index;
-    const answer = { type: 'call', endpoint, body: step.body, error: step.error, tookMicros: this.#now - call.startedMicros } as const;
+    const answer = {
+      type: 'call',
+      endpoint,
+      body: step.body,
+      error: step.error,
+      tookMicros: this.#now - call.startedMicros,
+    } as const;
     if (call.lane > 0) this.#enqueue({ type: 'called', lane: call.lane, answer });
     else s.gathered = [...s.gathered, answer];
   }
@@ -175,14 +217,16 @@ export class Transport {
     if (s.requests.some((r) => r.call === number)) return this.#onHttp(number, event);
     const stream = s.streams.find((x) => x.call === number);
     if (stream === undefined) return;
-    if (event.type === 'message') return this.#enqueue({ type: 'stream', stream: stream.stream, body: event.body });
+    if (event.type === 'message')
+      return this.#enqueue({ type: 'stream', stream: stream.stream, body: event.body });
     if (event.type === 'refused') return this.#onRefused(stream);
     if (event.type !== 'end' && event.type !== 'broken') return;
     s.streams = s.streams.filter((x) => x !== stream);
     this.#enqueue({
       type: 'stream-end',
       stream: stream.stream,
-      error: event.type === 'broken' ? TRANSPORT_CLOSING : errorFromStatus(event.code, event.message),
+      error:
+        event.type === 'broken' ? TRANSPORT_CLOSING : errorFromStatus(event.code, event.message),
     });
   }
 
@@ -190,11 +234,23 @@ export class Transport {
   openStream(stream: Stream): void {
     const s = this.#state;
     const call = s.nextCall++;
-    const way = dial(s, s.offer, stream.fixed ?? endpointsOf(s)[stream.index % endpointsOf(s).length] ?? '');
+    const way = dial(
+      s,
+      s.offer,
+      stream.fixed ?? endpointsOf(s)[stream.index % endpointsOf(s).length] ?? '',
+    );
     s.streams = [...s.streams.filter((x) => x.stream !== stream.stream), { ...stream, call }];
     // etcdctl's watches ask for a leader; its keep-alives do not.
     const needs = stream.method === WatchService.Watch.path ? { requireLeader: true } : {};
-    this.#emit({ type: 'open', call, ...way, method: stream.method, body: stream.first, token: s.token, ...needs });
+    this.#emit({
+      type: 'open',
+      call,
+      ...way,
+      method: stream.method,
+      body: stream.first,
+      token: s.token,
+      ...needs,
+    });
   }
 
   sendOnStream(number: number, body: Bytes): void {
@@ -212,7 +268,12 @@ export class Transport {
   /** A stream has no deadline: its client dials on, endpoint after endpoint, with a pause after each round. */
   #onRefused(stream: Stream): void {
     const count = stream.fixed === undefined ? endpointsOf(this.#state).length : 1;
-    const moved = { ...stream, index: (stream.index + 1) % count, refused: stream.refused + 1, call: 0 };
+    const moved = {
+      ...stream,
+      index: (stream.index + 1) % count,
+      refused: stream.refused + 1,
+      call: 0,
+    };
     if (moved.refused < count) return this.openStream(moved);
     this.#state.streams = this.#state.streams.map((x) => (x === stream ? moved : x));
     this.#emit({ type: 'timer', timer: STREAM_TIMERS + stream.stream, afterMicros: REDIAL_MICROS });
@@ -224,13 +285,31 @@ export class Transport {
     const open = s.requests.find((r) => r.request === request);
     if (open !== undefined) this.#emit({ type: 'cancel', call: open.call });
     const call = s.nextCall++;
-    s.requests = [...s.requests.filter((r) => r !== open), { request, call, status: 0, headers: [], body: EMPTY_BYTES }];
+    s.requests = [
+      ...s.requests.filter((r) => r !== open),
+      { request, call, status: 0, headers: [], body: EMPTY_BYTES },
+    ];
     const { method, target, headers, body, connection } = of;
     const isSecure = connection !== undefined && connection !== 'plain';
     const endpoint = isSecure ? `https://${of.endpoint}` : of.endpoint;
-    this.#emit({ type: 'open-http', call, endpoint, method, target, headers, body, ...(connection === undefined ? {} : { connection }) });
-    if (of.headMicros > 0) this.#emit({ type: 'timer', timer: HTTP_TIMERS + 2 * request, afterMicros: of.headMicros });
-    if (of.totalMicros > 0) this.#emit({ type: 'timer', timer: HTTP_TIMERS + 2 * request + 1, afterMicros: of.totalMicros });
+    this.#emit({
+      type: 'open-http',
+      call,
+      endpoint,
+      method,
+      target,
+      headers,
+      body,
+      ...(connection === undefined ? {} : { connection }),
+    });
+    if (of.headMicros > 0)
+      this.#emit({ type: 'timer', timer: HTTP_TIMERS + 2 * request, afterMicros: of.headMicros });
+    if (of.totalMicros > 0)
+      this.#emit({
+        type: 'timer',
+        timer: HTTP_TIMERS + 2 * request + 1,
+        afterMicros: of.totalMicros,
+      });
   }
 
   #onHttp(number: number, event: CallEvent): void {
@@ -244,7 +323,13 @@ export class Transport {
     } else if (event.type === 'http-body') {
       const body = concatBytes([open.body, event.body]);
       if (!event.last) s.requests = s.requests.with(at, { ...open, body });
-      else this.#finishRequest(open.request, { type: 'response', status: open.status, headers: open.headers, body });
+      else
+        this.#finishRequest(open.request, {
+          type: 'response',
+          status: open.status,
+          headers: open.headers,
+          body,
+        });
     } else if (event.type === 'refused') this.#finishRequest(open.request, event);
     else this.#finishRequest(open.request, { type: 'broken', begun: open.status !== 0 });
   }
@@ -254,7 +339,8 @@ export class Transport {
     const open = s.requests.find((r) => r.request === request);
     if (open === undefined) return;
     s.requests = s.requests.filter((r) => r !== open);
-    if (outcome.type === 'head-timeout' || outcome.type === 'deadline') this.#emit({ type: 'cancel', call: open.call });
+    if (outcome.type === 'head-timeout' || outcome.type === 'deadline')
+      this.#emit({ type: 'cancel', call: open.call });
     this.#emit({ type: 'cancel-timer', timer: HTTP_TIMERS + 2 * request });
     this.#emit({ type: 'cancel-timer', timer: HTTP_TIMERS + 2 * request + 1 });
     this.#enqueue({ type: 'http', request, outcome });

@@ -3,11 +3,21 @@
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Command, Phase } from '#terminal/etcdctl/command.ts';
-import { outputFormat, printHeader, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
+import {
+  outputFormat,
+  printHeader,
+  printMessage,
+  printRest,
+} from '#terminal/etcdctl/output/display.ts';
 import { Exit, fail, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** A change without a result: its sentence, its JSON, or its header. */
-export function printDone(ctx: ScriptContext, type: string, r: { readonly header: ResponseHeader | undefined }, sentence: string): void {
+export function printDone(
+  ctx: ScriptContext,
+  type: string,
+  r: { readonly header: ResponseHeader | undefined },
+  sentence: string,
+): void {
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`${sentence}\n`);
   else if (format === 'json') printMessage(ctx, `etcdserverpb.${type}`, r);
@@ -37,7 +47,13 @@ export function exactly(ctx: ScriptContext, count: number, text: string): readon
 }
 
 /** A command below a group. */
-export const leaf = (name: string, use: string, short: string, run: Phase, flags: Command['flags'] = []): Command => ({
+export const leaf = (
+  name: string,
+  use: string,
+  short: string,
+  run: Phase,
+  flags: Command['flags'] = [],
+): Command => ({
   name,
   use,
   short,

@@ -6,7 +6,9 @@ import type { ScriptContext } from '#terminal/etcdctl/script.ts';
 type Value = string | number | readonly string[];
 
 const shown = (value: Value): string =>
-  typeof value === 'object' ? `[${value.map((one) => JSON.stringify(one)).join(',')}]` : JSON.stringify(value);
+  typeof value === 'object'
+    ? `[${value.map((one) => JSON.stringify(one)).join(',')}]`
+    : JSON.stringify(value);
 
 /** @param place file and line in etcd's source, as the real one names them */
 export function logLine(
@@ -21,5 +23,7 @@ export function logLine(
   const two = (n: number): string => String(n).padStart(2, '0');
   const time = `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}Z`;
   const pairs = Object.entries(fields).map(([name, value]) => `"${name}": ${shown(value)}`);
-  ctx.stderr(`${[time, level, place, message, ...(pairs.length === 0 ? [] : [`{${pairs.join(', ')}}`])].join('\t')}\n`);
+  ctx.stderr(
+    `${[time, level, place, message, ...(pairs.length === 0 ? [] : [`{${pairs.join(', ')}}`])].join('\t')}\n`,
+  );
 }

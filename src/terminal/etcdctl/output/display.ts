@@ -6,7 +6,14 @@ import type { Event, KeyValue } from '#etcd/api/gen/kv.ts';
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
 import { METHODS } from '#etcd/api/rpc.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
-import { goJson, hexBytes, messageJson, type Json, hexId, leaseHex } from '#terminal/etcdctl/output/go-text.ts';
+import {
+  goJson,
+  hexBytes,
+  messageJson,
+  type Json,
+  hexId,
+  leaseHex,
+} from '#terminal/etcdctl/output/go-text.ts';
 import { Exit, fail, flagBool, flagString, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { isFrom } from '#base/etcd-version.ts';
 
@@ -28,7 +35,8 @@ export function outputFormat(ctx: ScriptContext): Format {
 }
 
 /** Ends the command: its result has no such format. */
-export const notSupported = (format: Format): never => fail(Exit.BadFeature, `${format} not supported as output format`);
+export const notSupported = (format: Format): never =>
+  fail(Exit.BadFeature, `${format} not supported as output format`);
 
 const RESPONSES: ReadonlyMap<string, MessageCodec<unknown>> = new Map(
   [...METHODS.values()].map((method) => [method.responseType, method.response]),
@@ -39,14 +47,20 @@ const RESPONSES: ReadonlyMap<string, MessageCodec<unknown>> = new Map(
  * command.
  * @param type full name of the response message, `etcdserverpb.PutResponse`
  */
-export function printRest(ctx: ScriptContext, format: Format, type: string, response: object): void {
+export function printRest(
+  ctx: ScriptContext,
+  format: Format,
+  type: string,
+  response: object,
+): void {
   const codec = format === 'protobuf' ? RESPONSES.get(type) : undefined;
   if (codec === undefined) return notSupported(format);
   ctx.stdout(codec.encode(response).finish());
 }
 
 /** Prints one line of JSON. */
-export const printJson = (ctx: ScriptContext, value: Json): void => ctx.stdout(`${goJson(value)}\n`);
+export const printJson = (ctx: ScriptContext, value: Json): void =>
+  ctx.stdout(`${goJson(value)}\n`);
 /** Prints a message as Go's encoding/json does. */
 export const printMessage = (ctx: ScriptContext, type: string, message: object): void =>
   printJson(ctx, messageJson(type, message, ctx.start.profile !== '3.4.23'));
@@ -63,14 +77,20 @@ export function printKv(ctx: ScriptContext, kv: KeyValue, valueOnly = false): vo
 }
 
 /** `"Name" : value` lines. */
-export const field = (ctx: ScriptContext, name: string, value: string | bigint | number | boolean): void =>
-  ctx.stdout(`"${name}" : ${value}\n`);
+export const field = (
+  ctx: ScriptContext,
+  name: string,
+  value: string | bigint | number | boolean,
+): void => ctx.stdout(`"${name}" : ${value}\n`);
 
-const hasHexFields = (ctx: ScriptContext): boolean => flagBool(ctx, 'hex') && isFrom(ctx.start.profile, '3.6');
+const hasHexFields = (ctx: ScriptContext): boolean =>
+  flagBool(ctx, 'hex') && isFrom(ctx.start.profile, '3.6');
 
 /** The id of a member or cluster, and that of a lease: from 3.6 on `--hex` acts on them. */
-export const idField = (ctx: ScriptContext, name: string, id: bigint): void => field(ctx, name, hasHexFields(ctx) ? hexId(id) : id);
-export const leaseField = (ctx: ScriptContext, name: string, id: bigint): void => field(ctx, name, hasHexFields(ctx) ? leaseHex(id) : id);
+export const idField = (ctx: ScriptContext, name: string, id: bigint): void =>
+  field(ctx, name, hasHexFields(ctx) ? hexId(id) : id);
+export const leaseField = (ctx: ScriptContext, name: string, id: bigint): void =>
+  field(ctx, name, hasHexFields(ctx) ? leaseHex(id) : id);
 
 export function printHeader(ctx: ScriptContext, h: ResponseHeader | undefined): void {
   idField(ctx, 'ClusterID', h?.clusterId ?? 0n);
@@ -93,7 +113,9 @@ export function printKvFields(ctx: ScriptContext, prefix: string, kv: KeyValue):
 export const eventName = (event: Event): string => (event.type === 1 ? 'DELETE' : 'PUT');
 
 /** The header's fields, flattened into a JSON object as Go's embedding does. */
-export function headerEntries(h: ResponseHeader | undefined): readonly (readonly [string, Json | undefined])[] {
+export function headerEntries(
+  h: ResponseHeader | undefined,
+): readonly (readonly [string, Json | undefined])[] {
   return [
     ['cluster_id', nonZero(h?.clusterId)],
     ['member_id', nonZero(h?.memberId)],

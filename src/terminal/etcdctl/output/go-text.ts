@@ -12,7 +12,8 @@ export const hexBytes = (bytes: Bytes): string => toHex(bytes).replace(/../g, '\
 /** An unsigned id as %x prints it. */
 export const hexId = (id: bigint): string => id.toString(16);
 /** A lease id as %016x prints it. */
-export const leaseHex = (id: bigint): string => (id < 0n ? `-${(-id).toString(16).padStart(15, '0')}` : id.toString(16).padStart(16, '0'));
+export const leaseHex = (id: bigint): string =>
+  id < 0n ? `-${(-id).toString(16).padStart(15, '0')}` : id.toString(16).padStart(16, '0');
 
 const SIZE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
@@ -20,7 +21,10 @@ const SIZE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 export function humanSize(bytes: bigint): string {
   const value = Number(bytes);
   if (value < 10) return `${value} B`;
-  const exponent = Math.min(Math.floor(Math.log(value) / Math.log(1000) + 1e-12), SIZE_UNITS.length - 1);
+  const exponent = Math.min(
+    Math.floor(Math.log(value) / Math.log(1000) + 1e-12),
+    SIZE_UNITS.length - 1,
+  );
   const scaled = Math.floor((value / 1000 ** exponent) * 10 + 0.5) / 10;
   return `${scaled < 10 ? scaled.toFixed(1) : roundHalfEven(scaled)} ${SIZE_UNITS[exponent] ?? ''}`;
 }
@@ -40,14 +44,17 @@ export class JsonObject {
   }
 }
 /** Builds an object; entries of undefined are left out. */
-export const jsonObject = (...entries: readonly (readonly [string, Json | undefined])[]): JsonObject =>
+export const jsonObject = (
+  ...entries: readonly (readonly [string, Json | undefined])[]
+): JsonObject =>
   new JsonObject(entries.flatMap(([k, v]) => (v === undefined ? [] : [[k, v] as const])));
 
 /** Prints as Go's encoding/json does: no blanks, `<`, `>` and `&` escaped. */
 export function goJson(value: Json): string {
   if (value === null) return 'null';
   if (typeof value === 'string') return goJsonString(value);
-  if (value instanceof JsonObject) return `{${value.entries.map(([k, v]) => `${goJsonString(k)}:${goJson(v)}`).join(',')}}`;
+  if (value instanceof JsonObject)
+    return `{${value.entries.map(([k, v]) => `${goJsonString(k)}:${goJson(v)}`).join(',')}}`;
   if (typeof value === 'object') return `[${value.map(goJson).join(',')}]`;
   return String(value);
 }
@@ -78,24 +85,43 @@ export function messageJson(type: string, message: object, isNewer = false): Jso
   return new JsonObject(entries);
 }
 
-function unionJson(fields: readonly FieldSchema[], value: unknown, isNewer: boolean): JsonObject | undefined {
-  if (typeof value !== 'object' || value === null || !('type' in value) || !('value' in value)) return undefined;
+function unionJson(
+  fields: readonly FieldSchema[],
+  value: unknown,
+  isNewer: boolean,
+): JsonObject | undefined {
+  if (typeof value !== 'object' || value === null || !('type' in value) || !('value' in value))
+    return undefined;
   const field = fields.find((f) => f.prop === value.type);
   if (field === undefined) return undefined;
-  return jsonObject([isNewer ? field.name : pascal(field.prop), scalarJson(field, value.value, isNewer)]);
+  return jsonObject([
+    isNewer ? field.name : pascal(field.prop),
+    scalarJson(field, value.value, isNewer),
+  ]);
 }
 
 /** Undefined for a zero value. */
 function fieldJson(field: FieldSchema, value: unknown, isNewer: boolean): Json | undefined {
   if (field.repeated === true)
-    return Array.isArray(value) && value.length > 0 ? value.map((v) => scalarJson(field, v, isNewer)) : undefined;
-  if (value === undefined || value === 0 || value === 0n || value === false || value === '') return undefined;
+    return Array.isArray(value) && value.length > 0
+      ? value.map((v) => scalarJson(field, v, isNewer))
+      : undefined;
+  if (value === undefined || value === 0 || value === 0n || value === false || value === '')
+    return undefined;
   if (value instanceof Uint8Array && value.length === 0) return undefined;
   return scalarJson(field, value, isNewer);
 }
 
 function scalarJson(field: FieldSchema, value: unknown, isNewer: boolean): Json {
   if (value instanceof Uint8Array) return base64(value);
-  if (typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return value;
-  return typeof value === 'object' && value !== null && field.type !== undefined ? messageJson(field.type, value, isNewer) : null;
+  if (
+    typeof value === 'string' ||
+    typeof value === 'number' ||
+    typeof value === 'bigint' ||
+    typeof value === 'boolean'
+  )
+    return value;
+  return typeof value === 'object' && value !== null && field.type !== undefined
+    ? messageJson(field.type, value, isNewer)
+    : null;
 }

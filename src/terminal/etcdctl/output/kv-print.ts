@@ -1,7 +1,21 @@
 /** Printers of the key-value responses, also for those inside a transaction. */
 
-import type { DeleteRangeResponse, PutResponse, RangeResponse, ResponseOp, TxnResponse } from '#etcd/api/gen/rpc.ts';
-import { field, outputFormat, printHeader, printKv, printKvFields, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
+import type {
+  DeleteRangeResponse,
+  PutResponse,
+  RangeResponse,
+  ResponseOp,
+  TxnResponse,
+} from '#etcd/api/gen/rpc.ts';
+import {
+  field,
+  outputFormat,
+  printHeader,
+  printKv,
+  printKvFields,
+  printMessage,
+  printRest,
+} from '#terminal/etcdctl/output/display.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
 
 export function printPut(ctx: ScriptContext, r: PutResponse): void {

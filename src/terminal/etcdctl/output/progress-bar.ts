@@ -10,7 +10,12 @@ import { isFrom } from '#base/etcd-version.ts';
 export function showBar(ctx: ScriptContext, done: number, total: number, passed?: number): void {
   const { profile, columns } = ctx.start;
   if (isFrom(profile, '3.6')) ctx.stderr(arrowLine(done, total, passed ?? done, columns));
-  else ctx.stdout(passed === undefined ? barLine(done, total, columns) : countLine(done, total, passed, columns));
+  else
+    ctx.stdout(
+      passed === undefined
+        ? barLine(done, total, columns)
+        : countLine(done, total, passed, columns),
+    );
 }
 
 export function endBar(ctx: ScriptContext): void {
@@ -58,14 +63,23 @@ function countLine(done: number, total: number, passed: number, columns: number)
   const percent = `${((100 * done) / total).toFixed(2).padStart(7)}%`;
   const left = done === 0 ? 0 : Math.floor((passed * (total - done)) / done);
   const time =
-    done === total ? ` ${Math.floor(passed)}s` : left === 0 ? '' : ` ${twoDigits(Math.floor(left / 60))}m${twoDigits(left % 60)}s`;
+    done === total
+      ? ` ${Math.floor(passed)}s`
+      : left === 0
+        ? ''
+        : ` ${twoDigits(Math.floor(left / 60))}m${twoDigits(left % 60)}s`;
   return line({ counter, percent, time }, done / total, columns);
 }
 
-function line({ counter, percent, time }: Readonly<Record<'counter' | 'percent' | 'time', string>>, part: number, columns: number): string {
+function line(
+  { counter, percent, time }: Readonly<Record<'counter' | 'percent' | 'time', string>>,
+  part: number,
+  columns: number,
+): string {
   const width = columns - counter.length - percent.length - time.length - 2;
   if (width < BAR_COLUMNS_MIN) return `\r${counter}${percent}${time}`;
   const full = Math.floor(width * part);
-  const bar = full === width ? 'o'.repeat(width) : `${'o'.repeat(full)}m${' '.repeat(width - full - 1)}`;
+  const bar =
+    full === width ? 'o'.repeat(width) : `${'o'.repeat(full)}m${' '.repeat(width - full - 1)}`;
   return `\r${counter}B${bar}!${percent}${time}`;
 }

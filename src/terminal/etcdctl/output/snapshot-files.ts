@@ -9,27 +9,53 @@ import { logLine } from '#terminal/etcdctl/output/console-log.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { hexId, humanSize, jsonObject } from '#terminal/etcdctl/output/go-text.ts';
 import { urlProblem } from '#base/text/member-urls.ts';
-import { exit, Exit, fail, flagBool, flagInt, flagString, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  flagInt,
+  flagString,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import { table } from '#terminal/etcdctl/output/table.ts';
 
 /** Says what a file holds, in the format that was asked for. */
 export function* status(ctx: ScriptContext): Script {
   const [path] = ctx.args;
-  if (path === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'snapshot status requires exactly one argument');
+  if (path === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'snapshot status requires exactly one argument');
   const format = outputFormat(ctx);
   if (format === 'protobuf') notSupported(format);
   const s = yield* file({ type: 'snapshot-status', path });
   if (s.type === 'error')
     return fail(
       Exit.Error,
-      s.code === 'ENOENT' ? `stat ${path}: ${s.message}` : s.code === 'EINVAL' ? s.message : `open ${path}: ${s.message}`,
+      s.code === 'ENOENT'
+        ? `stat ${path}: ${s.message}`
+        : s.code === 'EINVAL'
+          ? s.message
+          : `open ${path}: ${s.message}`,
     );
   if (s.type !== 'snapshot') return fail(Exit.Error, `open ${path}: is a directory`);
   const isNewer = isFrom(ctx.start.profile, '3.6');
   const version = s.version ?? '';
-  const row = [hexId(BigInt(s.hash)), String(s.revision), String(s.keys), humanSize(BigInt(s.bytes)), ...(isNewer ? [version] : [])];
+  const row = [
+    hexId(BigInt(s.hash)),
+    String(s.revision),
+    String(s.keys),
+    humanSize(BigInt(s.bytes)),
+    ...(isNewer ? [version] : []),
+  ];
   if (format === 'simple') ctx.stdout(`${row.join(', ')}\n`);
-  else if (format === 'table') ctx.stdout(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', ...(isNewer ? ['VERSION'] : [])], [row]));
+  else if (format === 'table')
+    ctx.stdout(
+      table(
+        ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', ...(isNewer ? ['VERSION'] : [])],
+        [row],
+      ),
+    );
   else if (format === 'json')
     printJson(
       ctx,
@@ -54,22 +80,32 @@ export function* status(ctx: ScriptContext): Script {
 /** `etcdutl hashkv`: what HashKV of a running member says, of a file. */
 export function* hashFile(ctx: ScriptContext): Script {
   const [path] = ctx.args;
-  if (path === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'hashkv requires exactly one argument');
+  if (path === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'hashkv requires exactly one argument');
   const format = outputFormat(ctx);
   if (format === 'protobuf') notSupported(format);
   const s = yield* file({ type: 'snapshot-status', path, at: Number(flagInt(ctx, 'rev')) });
   if (s.type !== 'snapshot')
     return fail(
       Exit.Error,
-      s.type === 'error' ? (s.code === 'EINVAL' ? s.message : `stat ${path}: ${s.message}`) : `open ${path}: is a directory`,
+      s.type === 'error'
+        ? s.code === 'EINVAL'
+          ? s.message
+          : `stat ${path}: ${s.message}`
+        : `open ${path}: is a directory`,
     );
   const { keysHash } = s;
   if (typeof keysHash !== 'object') return fail(Exit.Error, keysHash ?? `${path} has no keys`);
   const { hash, revision, compactRevision } = keysHash;
   const row = [hash, revision, compactRevision].map(String);
   if (format === 'simple') ctx.stdout(`${row.join(', ')}\n`);
-  else if (format === 'table') ctx.stdout(table(['HASH', 'HASH REVISION', 'COMPACT REVISION'], [row]));
-  else if (format === 'json') printJson(ctx, jsonObject(['hash', hash], ['hashRevision', revision], ['compactRevision', compactRevision]));
+  else if (format === 'table')
+    ctx.stdout(table(['HASH', 'HASH REVISION', 'COMPACT REVISION'], [row]));
+  else if (format === 'json')
+    printJson(
+      ctx,
+      jsonObject(['hash', hash], ['hashRevision', revision], ['compactRevision', compactRevision]),
+    );
   else {
     field(ctx, 'Hash', hash);
     field(ctx, 'Hash revision', revision);
@@ -80,25 +116,65 @@ export function* hashFile(ctx: ScriptContext): Script {
 
 /** Flags of restore. */
 export const RESTORE_FLAGS: readonly FlagSpec[] = [
-  { name: 'data-dir', type: 'string', fallback: '', usage: 'the directory to make; NAME.etcd if left out' },
+  {
+    name: 'data-dir',
+    type: 'string',
+    fallback: '',
+    usage: 'the directory to make; NAME.etcd if left out',
+  },
   {
     name: 'initial-advertise-peer-urls',
     type: 'string',
     fallback: 'http://localhost:2380',
     usage: 'where this member is reached by its peers',
   },
-  { name: 'initial-cluster', type: 'string', fallback: 'default=http://localhost:2380', usage: 'the members of the new cluster' },
-  { name: 'initial-cluster-token', type: 'string', fallback: 'etcd-cluster', usage: 'what makes the ids of the new cluster its own' },
+  {
+    name: 'initial-cluster',
+    type: 'string',
+    fallback: 'default=http://localhost:2380',
+    usage: 'the members of the new cluster',
+  },
+  {
+    name: 'initial-cluster-token',
+    type: 'string',
+    fallback: 'etcd-cluster',
+    usage: 'what makes the ids of the new cluster its own',
+  },
   { name: 'name', type: 'string', fallback: 'default', usage: 'the name of this member' },
-  { name: 'skip-hash-check', type: 'bool', fallback: 'false', usage: 'take a file without a hash, copied from a data directory' },
-  { name: 'wal-dir', type: 'string', fallback: '', usage: 'not in the playground: the log lies in the data directory' },
+  {
+    name: 'skip-hash-check',
+    type: 'bool',
+    fallback: 'false',
+    usage: 'take a file without a hash, copied from a data directory',
+  },
+  {
+    name: 'wal-dir',
+    type: 'string',
+    fallback: '',
+    usage: 'not in the playground: the log lies in the data directory',
+  },
 ];
 
 /** From 3.5 on. */
 export const NEWER_RESTORE_FLAGS: readonly FlagSpec[] = [
-  { name: 'bump-revision', type: 'int64', fallback: '0', usage: 'begin so many revisions further on' },
-  { name: 'initial-memory-map-size', type: 'int64', fallback: '0', usage: 'changes nothing in the playground' },
-  { name: 'mark-compacted', type: 'bool', fallback: 'false', usage: 'count everything up to the new revision as compacted' },
+  {
+    name: 'bump-revision',
+    type: 'int64',
+    fallback: '0',
+    usage: 'begin so many revisions further on',
+  },
+  {
+    name: 'initial-memory-map-size',
+    type: 'int64',
+    fallback: '0',
+    usage: 'changes nothing in the playground',
+  },
+  {
+    name: 'mark-compacted',
+    type: 'bool',
+    fallback: 'false',
+    usage: 'count everything up to the new revision as compacted',
+  },
 ];
 
 /**
@@ -123,14 +199,18 @@ function checked(urls: readonly string[]): readonly string[] {
 /** Makes a data directory of a snapshot; a member that is started on it belongs to a new cluster. */
 export function* restore(ctx: ScriptContext): Script {
   const [snapshot] = ctx.args;
-  if (snapshot === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'snapshot restore requires exactly one argument');
+  if (snapshot === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, 'snapshot restore requires exactly one argument');
   const name = flagString(ctx, 'name');
   const bump = flagInt(ctx, 'bump-revision');
   const markCompacted = flagBool(ctx, 'mark-compacted');
-  if (bump > 0n !== markCompacted) fail(Exit.BadArgs, '--mark-compacted required if --revision-bump > 0');
-  if (bump < 0n || bump > BUMP_MAX) fail(Exit.BadArgs, `--bump-revision must be from 0 to ${BUMP_MAX}`);
+  if (bump > 0n !== markCompacted)
+    fail(Exit.BadArgs, '--mark-compacted required if --revision-bump > 0');
+  if (bump < 0n || bump > BUMP_MAX)
+    fail(Exit.BadArgs, `--bump-revision must be from 0 to ${BUMP_MAX}`);
   const initialCluster = parseCluster(flagString(ctx, 'initial-cluster'));
-  if (flagString(ctx, 'wal-dir') !== '') fail(Exit.Error, 'the log lies in the data directory here: leave --wal-dir out');
+  if (flagString(ctx, 'wal-dir') !== '')
+    fail(Exit.Error, 'the log lies in the data directory here: leave --wal-dir out');
   const dataDir = flagString(ctx, 'data-dir') === '' ? `${name}.etcd` : flagString(ctx, 'data-dir');
   const answer = yield* file({
     type: 'restore',
@@ -155,7 +235,11 @@ export function* restore(ctx: ScriptContext): Script {
 function tellOfRestore(
   ctx: ScriptContext,
   answer: RestoreAnswer,
-  { snapshot, dataDir, bump }: { readonly snapshot: string; readonly dataDir: string; readonly bump: number },
+  {
+    snapshot,
+    dataDir,
+    bump,
+  }: { readonly snapshot: string; readonly dataDir: string; readonly bump: number },
 ): void {
   const places = {
     path: snapshot,

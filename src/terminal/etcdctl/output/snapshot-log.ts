@@ -9,18 +9,35 @@ import type { ScriptContext } from '#terminal/etcdctl/script.ts';
 import { isFrom } from '#base/etcd-version.ts';
 
 function log(ctx: ScriptContext, fields: Readonly<Record<string, string | undefined>>): void {
-  if (logsSteps(ctx.start)) ctx.stderr(`${JSON.stringify({ level: 'info', ts: stampOf(ctx.start, ctx.start.now), ...fields })}\n`);
+  if (logsSteps(ctx.start))
+    ctx.stderr(
+      `${JSON.stringify({ level: 'info', ts: stampOf(ctx.start, ctx.start.now), ...fields })}\n`,
+    );
 }
 
 export function logFetching(ctx: ScriptContext, path: string): void {
   log(ctx, { caller: 'snapshot/v3_snapshot.go:65', msg: 'created temporary db file', path });
-  log(ctx, { logger: 'client', caller: 'v3/maintenance.go:212', msg: 'opened snapshot stream; downloading' });
-  log(ctx, { caller: 'snapshot/v3_snapshot.go:73', msg: 'fetching snapshot', endpoint: ctx.endpoints[0] });
+  log(ctx, {
+    logger: 'client',
+    caller: 'v3/maintenance.go:212',
+    msg: 'opened snapshot stream; downloading',
+  });
+  log(ctx, {
+    caller: 'snapshot/v3_snapshot.go:73',
+    msg: 'fetching snapshot',
+    endpoint: ctx.endpoints[0],
+  });
 }
 
 export function logSaved(ctx: ScriptContext, path: string, bytes: number, version: string): void {
-  const last = isFrom(ctx.start.profile, '3.6') ? { took: '0s', 'etcd-version': version } : { took: 'now' };
-  log(ctx, { logger: 'client', caller: 'v3/maintenance.go:220', msg: 'completed snapshot read; closing' });
+  const last = isFrom(ctx.start.profile, '3.6')
+    ? { took: '0s', 'etcd-version': version }
+    : { took: 'now' };
+  log(ctx, {
+    logger: 'client',
+    caller: 'v3/maintenance.go:220',
+    msg: 'completed snapshot read; closing',
+  });
   log(ctx, {
     caller: 'snapshot/v3_snapshot.go:88',
     msg: 'fetched snapshot',

@@ -4,7 +4,12 @@
 function displayWidth(text: string): number {
   let width = 0;
   for (const ch of text)
-    width += /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/u.test(ch) ? 2 : 1;
+    width +=
+      /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/u.test(
+        ch,
+      )
+        ? 2
+        : 1;
   return width;
 }
 
@@ -38,16 +43,21 @@ function wrapped(text: string): readonly string[] {
 
 /** @param header already in upper case */
 export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  const cells = rows.map((row) => row.map((text) => (displayWidth(text) > CELL_WIDTH ? wrapped(text) : [text])));
+  const cells = rows.map((row) =>
+    row.map((text) => (displayWidth(text) > CELL_WIDTH ? wrapped(text) : [text])),
+  );
   const widthOf = (lines: readonly string[]): number =>
     Math.max(lines.length > 1 ? CELL_WIDTH : 0, ...lines.map((line) => displayWidth(line)));
-  const widths = header.map((h, i) => Math.max(displayWidth(h), ...cells.map((row) => widthOf(row[i] ?? []))));
+  const widths = header.map((h, i) =>
+    Math.max(displayWidth(h), ...cells.map((row) => widthOf(row[i] ?? []))),
+  );
   const rule = `+${widths.map((w) => '-'.repeat(w + 2)).join('+')}+\n`;
   const centred = (text: string, width: number): string => {
     const gap = width - displayWidth(text);
     return `${' '.repeat(Math.floor(gap / 2))}${text}${' '.repeat(Math.ceil(gap / 2))}`;
   };
-  const right = (text: string, width: number): string => `${' '.repeat(width - displayWidth(text))}${text}`;
+  const right = (text: string, width: number): string =>
+    `${' '.repeat(width - displayWidth(text))}${text}`;
   const line = (texts: readonly string[], align: (text: string, width: number) => string): string =>
     `| ${widths.map((w, i) => align(texts[i] ?? '', w)).join(' | ')} |\n`;
   const rowText = (row: readonly (readonly string[])[]): string =>

@@ -40,5 +40,11 @@ export function printWatch(ctx: ScriptContext, r: WatchResponse): void {
       if (e.prevKv !== undefined) printKvFields(ctx, 'Prev', e.prevKv);
       if (e.kv !== undefined) printKvFields(ctx, '', e.kv);
     }
-  } else printRest(ctx, format, 'etcdserverpb.WatchResponse', { ...r, watchId: 0n, cancelReason: '', fragment: false });
+  } else
+    printRest(ctx, format, 'etcdserverpb.WatchResponse', {
+      ...r,
+      watchId: 0n,
+      cancelReason: '',
+      fragment: false,
+    });
 }

@@ -17,7 +17,10 @@ export const PLAIN_FUNCTIONS: Readonly<Record<string, Plain>> = {
   substr: (a, b, c) => {
     const start = Math.round(numberOf(b));
     const end = c === undefined ? undefined : start + Math.round(numberOf(c)) - 1;
-    return textOf(a).slice(Math.max(0, start - 1), end === undefined ? undefined : Math.max(0, end));
+    return textOf(a).slice(
+      Math.max(0, start - 1),
+      end === undefined ? undefined : Math.max(0, end),
+    );
   },
   int: numeric((a) => Math.trunc(a)),
   sqrt: numeric((a) => Math.sqrt(a)),
@@ -30,7 +33,12 @@ export const PLAIN_FUNCTIONS: Readonly<Record<string, Plain>> = {
 };
 
 /** `sub` and `gsub`: the changed text and how often. `&` in what is put there is what was found. */
-export function substituted(source: string, by: string, text: string, all: boolean): { readonly text: string; readonly count: number } {
+export function substituted(
+  source: string,
+  by: string,
+  text: string,
+  all: boolean,
+): { readonly text: string; readonly count: number } {
   let count = 0;
   const changed = regexOf(source, 'awk').replace(
     text,
@@ -44,10 +52,17 @@ export function substituted(source: string, by: string, text: string, all: boole
 }
 
 /** gawk's `gensub`, in which `\1` is a group. @param how `g`, or the number of the match */
-export function generallySubstituted(source: string, by: string, how: string, text: string): string {
+export function generallySubstituted(
+  source: string,
+  by: string,
+  how: string,
+  text: string,
+): string {
   let count = 0;
   return regexOf(source, 'awk').replace(text, ({ text: found, groups }) => {
     if (!/^g/i.test(how) && ++count !== (Number(how) || 1)) return found;
-    return by.replace(/\\.|&/g, (piece) => (/^&|\d/.test(piece) ? (groups[Number(piece.slice(1))]?.text ?? '') : piece.slice(1)));
+    return by.replace(/\\.|&/g, (piece) =>
+      /^&|\d/.test(piece) ? (groups[Number(piece.slice(1))]?.text ?? '') : piece.slice(1),
+    );
   });
 }

@@ -1,17 +1,40 @@
 /** Runs an awk program line by line. */
 
-import { generallySubstituted, PLAIN_FUNCTIONS, substituted } from '#terminal/shell/awk/functions.ts';
+import {
+  generallySubstituted,
+  PLAIN_FUNCTIONS,
+  substituted,
+} from '#terminal/shell/awk/functions.ts';
 import type { AwkArray, AwkMemory } from '#terminal/shell/awk/memory.ts';
-import type { AwkExpression, AwkPlace, AwkProgram, AwkRule, AwkStatement } from '#terminal/shell/awk/parse.ts';
+import type {
+  AwkExpression,
+  AwkPlace,
+  AwkProgram,
+  AwkRule,
+  AwkStatement,
+} from '#terminal/shell/awk/parse.ts';
 import type { AwkStreams } from '#terminal/shell/awk/streams.ts';
 import { trouble } from '#terminal/shell/awk/tokens.ts';
-import { calculate, compare, formatted, fromExternal, isTrue, numberOf, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
+import {
+  calculate,
+  compare,
+  formatted,
+  fromExternal,
+  isTrue,
+  numberOf,
+  split,
+  textOf,
+  type AwkValue,
+} from '#terminal/shell/awk/values.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
 /** What ends a loop, a function or a line's rules. */
-type Leave = { readonly type: 'next' | 'break' | 'continue' } | { readonly type: 'return'; readonly value: AwkValue } | undefined;
+type Leave =
+  | { readonly type: 'next' | 'break' | 'continue' }
+  | { readonly type: 'return'; readonly value: AwkValue }
+  | undefined;
 
 /** Thrown, since `exit` may stand in a function within an expression. */
 class AwkExit extends Error {}
@@ -35,7 +58,12 @@ export class AwkMachine<W> {
   #random = 1;
   #code = 0;
 
-  constructor(program: AwkProgram, memory: AwkMemory, streams: AwkStreams<W>, seconds: () => number) {
+  constructor(
+    program: AwkProgram,
+    memory: AwkMemory,
+    streams: AwkStreams<W>,
+    seconds: () => number,
+  ) {
     this.#program = program;
     this.#memory = memory;
     this.#streams = streams;
@@ -60,7 +88,10 @@ export class AwkMachine<W> {
     try {
       for (const rule of this.#program.rules) {
         if (special === undefined ? !(yield* this.#applies(rule)) : rule.when !== special) continue;
-        if ((yield* this.#run(rule.body ?? { type: 'print', args: [], to: undefined })) !== undefined) break;
+        if (
+          (yield* this.#run(rule.body ?? { type: 'print', args: [], to: undefined })) !== undefined
+        )
+          break;
       }
       return true;
     } catch (error) {
@@ -116,10 +147,14 @@ export class AwkMachine<W> {
         else this.#memory.array(statement.name).delete(yield* this.#key(statement.index));
         return undefined;
       case 'exit':
-        if (statement.value !== undefined) this.#code = numberOf(yield* this.#value(statement.value)) & 255;
+        if (statement.value !== undefined)
+          this.#code = numberOf(yield* this.#value(statement.value)) & 255;
         throw new AwkExit();
       case 'return':
-        return { type: 'return', value: statement.value === undefined ? undefined : yield* this.#value(statement.value) };
+        return {
+          type: 'return',
+          value: statement.value === undefined ? undefined : yield* this.#value(statement.value),
+        };
       case 'next':
       case 'break':
       case 'continue':
@@ -127,7 +162,12 @@ export class AwkMachine<W> {
     }
   }
 
-  *#loop({ test, body, update, first }: Extract<AwkStatement, { readonly type: 'while' }>): Task<Leave, W> {
+  *#loop({
+    test,
+    body,
+    update,
+    first,
+  }: Extract<AwkStatement, { readonly type: 'while' }>): Task<Leave, W> {
     for (let isFirst = first; isFirst || isTrue(yield* this.#value(test)); isFirst = false) {
       this.#spend();
       const leave = yield* this.#run(body);
@@ -138,15 +178,31 @@ export class AwkMachine<W> {
     return undefined;
   }
 
-  *#print({ type, args, to }: Extract<AwkStatement, { readonly type: 'print' | 'printf' }>): Task<undefined, W> {
+  *#print({
+    type,
+    args,
+    to,
+  }: Extract<AwkStatement, { readonly type: 'print' | 'printf' }>): Task<undefined, W> {
     const values = yield* this.#values(args);
-    const words = values.length === 0 ? [this.#memory.line] : values.map((value) => this.#memory.text(value, 'OFMT'));
-    const text = type === 'printf' ? formatted(values) : words.join(textOf(this.#memory.plain('OFS'))) + textOf(this.#memory.plain('ORS'));
-    yield* this.#streams.write(to?.kind ?? '>', to === undefined ? '/dev/stdout' : textOf(yield* this.#value(to.name)), text);
+    const words =
+      values.length === 0
+        ? [this.#memory.line]
+        : values.map((value) => this.#memory.text(value, 'OFMT'));
+    const text =
+      type === 'printf'
+        ? formatted(values)
+        : words.join(textOf(this.#memory.plain('OFS'))) + textOf(this.#memory.plain('ORS'));
+    yield* this.#streams.write(
+      to?.kind ?? '>',
+      to === undefined ? '/dev/stdout' : textOf(yield* this.#value(to.name)),
+      text,
+    );
   }
 
   *#key(index: readonly AwkExpression[]): Task<string, W> {
-    return (yield* this.#values(index)).map((part) => this.#memory.text(part)).join(textOf(this.#memory.plain('SUBSEP')));
+    return (yield* this.#values(index))
+      .map((part) => this.#memory.text(part))
+      .join(textOf(this.#memory.plain('SUBSEP')));
   }
 
   *#values(nodes: readonly AwkExpression[]): Task<readonly AwkValue[], W> {
@@ -190,7 +246,12 @@ export class AwkMachine<W> {
         const operator = node.operator.slice(0, -1);
         const given = yield* this.#value(node.value);
         const to = yield* this.#settled(node.to);
-        return yield* this.#assign(to, operator === '' ? given : calculate(operator, numberOf(yield* this.#value(to)), numberOf(given)));
+        return yield* this.#assign(
+          to,
+          operator === ''
+            ? given
+            : calculate(operator, numberOf(yield* this.#value(to)), numberOf(given)),
+        );
       }
       case 'step': {
         const to = yield* this.#settled(node.to);
@@ -217,7 +278,9 @@ export class AwkMachine<W> {
 
   /** The index of `a[i++] += 1` is worked out once. */
   *#settled(to: AwkPlace): Task<AwkPlace, W> {
-    return to.type === 'item' ? { ...to, index: [{ type: 'string', value: yield* this.#key(to.index) }] } : to;
+    return to.type === 'item'
+      ? { ...to, index: [{ type: 'string', value: yield* this.#key(to.index) }] }
+      : to;
   }
 
   *#assign(to: AwkPlace, value: AwkValue): Task<AwkValue, W> {
@@ -238,17 +301,30 @@ export class AwkMachine<W> {
     return value;
   }
 
-  *#binary({ operator, left, right }: Extract<AwkExpression, { readonly type: 'binary' }>): Task<AwkValue, W> {
+  *#binary({
+    operator,
+    left,
+    right,
+  }: Extract<AwkExpression, { readonly type: 'binary' }>): Task<AwkValue, W> {
     const a = yield* this.#value(left);
     if (operator === '&&') return isTrue(a) && isTrue(yield* this.#value(right)) ? 1 : 0;
     if (operator === '||') return isTrue(a) || isTrue(yield* this.#value(right)) ? 1 : 0;
     if (operator === '~' || operator === '!~')
-      return regexOf(yield* this.#source(right), 'awk').test(textOf(a)) === (operator === '~') ? 1 : 0;
+      return regexOf(yield* this.#source(right), 'awk').test(textOf(a)) === (operator === '~')
+        ? 1
+        : 0;
     const b = yield* this.#value(right);
     if (operator === ' ') return this.#memory.text(a) + this.#memory.text(b);
     if ('+-*/%^'.includes(operator)) return calculate(operator, numberOf(a), numberOf(b));
     const order = compare(a, b);
-    const holds = { '<': order < 0, '<=': order <= 0, '>': order > 0, '>=': order >= 0, '==': order === 0, '!=': order !== 0 }[operator];
+    const holds = {
+      '<': order < 0,
+      '<=': order <= 0,
+      '>': order > 0,
+      '>=': order >= 0,
+      '==': order === 0,
+      '!=': order !== 0,
+    }[operator];
     return holds === true ? 1 : 0;
   }
 
@@ -264,15 +340,24 @@ export class AwkMachine<W> {
     const [first, second, third] = args;
     switch (name) {
       case 'length':
-        if (first?.type === 'variable' && this.#memory.scope(first.name).get(first.name) instanceof Map)
+        if (
+          first?.type === 'variable' &&
+          this.#memory.scope(first.name).get(first.name) instanceof Map
+        )
           return this.#memory.array(first.name).size;
-        return Array.from(first === undefined ? this.#memory.line : textOf(yield* this.#value(first))).length;
+        return Array.from(
+          first === undefined ? this.#memory.line : textOf(yield* this.#value(first)),
+        ).length;
       case 'split': {
         if (second?.type !== 'variable') throw trouble('split needs an array');
         const text = textOf(yield* this.#value(first));
-        const separator = third === undefined ? textOf(this.#memory.plain('FS')) : yield* this.#source(third);
+        const separator =
+          third === undefined ? textOf(this.#memory.plain('FS')) : yield* this.#source(third);
         // Between slashes one character is an expression too.
-        const pieces = split(text, third?.type === 'match' && /^[. ]$/.test(separator) ? `(${separator})` : separator);
+        const pieces = split(
+          text,
+          third?.type === 'match' && /^[. ]$/.test(separator) ? `(${separator})` : separator,
+        );
         const array = this.#memory.array(second.name);
         array.clear();
         for (const [i, piece] of pieces.entries()) array.set(String(i + 1), fromExternal(piece));
@@ -287,22 +372,31 @@ export class AwkMachine<W> {
           textOf(yield* this.#value(place)),
           name === 'gsub',
         );
-        if (count > 0 && (place.type === 'variable' || place.type === 'item' || place.type === 'field')) yield* this.#assign(place, text);
+        if (
+          count > 0 &&
+          (place.type === 'variable' || place.type === 'item' || place.type === 'field')
+        )
+          yield* this.#assign(place, text);
         return count;
       }
       case 'match': {
-        const found = regexOf(yield* this.#source(second), 'awk').find(textOf(yield* this.#value(first)));
+        const found = regexOf(yield* this.#source(second), 'awk').find(
+          textOf(yield* this.#value(first)),
+        );
         this.#memory.globals.set('RSTART', (found?.at ?? -1) + 1);
         this.#memory.globals.set('RLENGTH', found?.text.length ?? -1);
         if (third?.type === 'variable') {
           const array = this.#memory.array(third.name);
           array.clear();
-          for (const [i, group] of (found?.groups ?? []).entries()) array.set(String(i), fromExternal(group?.text ?? ''));
+          for (const [i, group] of (found?.groups ?? []).entries())
+            array.set(String(i), fromExternal(group?.text ?? ''));
         }
         return (found?.at ?? -1) + 1;
       }
       case 'gensub': {
-        const [by, how, text = this.#memory.line] = (yield* this.#values(args.slice(1))).map(textOf);
+        const [by, how, text = this.#memory.line] = (yield* this.#values(args.slice(1))).map(
+          textOf,
+        );
         return generallySubstituted(yield* this.#source(first), by ?? '', how ?? '', text);
       }
       case 'systime':
@@ -310,7 +404,11 @@ export class AwkMachine<W> {
       case 'strftime': {
         const seconds = numberOf((yield* this.#value(second)) ?? this.#seconds());
         if (!(Math.abs(seconds) < SECONDS_MAX)) throw trouble(`${seconds} is no time`);
-        return formatDate(seconds * 1000, 0, textOf((yield* this.#value(first)) ?? '%a %b %e %T UTC %Y'));
+        return formatDate(
+          seconds * 1000,
+          0,
+          textOf((yield* this.#value(first)) ?? '%a %b %e %T UTC %Y'),
+        );
       }
       case 'sprintf':
         return formatted(yield* this.#values(args));
@@ -329,7 +427,11 @@ export class AwkMachine<W> {
       default: {
         const plain = Object.hasOwn(PLAIN_FUNCTIONS, name) ? PLAIN_FUNCTIONS[name] : undefined;
         if (plain === undefined) throw trouble(`${name}() is not supported here`);
-        return plain(yield* this.#value(first), yield* this.#value(second), yield* this.#value(third));
+        return plain(
+          yield* this.#value(first),
+          yield* this.#value(second),
+          yield* this.#value(third),
+        );
       }
     }
   }
@@ -343,8 +445,12 @@ export class AwkMachine<W> {
     const locals = new Map<string, AwkValue | AwkArray>();
     for (const [i, name] of parameters.entries()) {
       const arg = args[i];
-      const array = arg?.type === 'variable' ? this.#memory.scope(arg.name).get(arg.name) : undefined;
-      locals.set(name, array instanceof Map ? array : arg === undefined ? undefined : yield* this.#value(arg));
+      const array =
+        arg?.type === 'variable' ? this.#memory.scope(arg.name).get(arg.name) : undefined;
+      locals.set(
+        name,
+        array instanceof Map ? array : arg === undefined ? undefined : yield* this.#value(arg),
+      );
     }
     const before = this.#memory.locals;
     this.#memory.locals = locals;
@@ -356,7 +462,8 @@ export class AwkMachine<W> {
       // A name that had no value becomes the array that the function made of it.
       for (const [i, arg] of args.entries()) {
         const made = locals.get(parameters[i] ?? '');
-        if (arg.type === 'variable' && made instanceof Map) this.#memory.scope(arg.name).set(arg.name, made);
+        if (arg.type === 'variable' && made instanceof Map)
+          this.#memory.scope(arg.name).set(arg.name, made);
       }
       this.#depth--;
     }

@@ -1,7 +1,13 @@
 /** The variables of an awk program, and the record with its fields. */
 
 import { trouble, unescape } from '#terminal/shell/awk/tokens.ts';
-import { formatted, fromExternal, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
+import {
+  formatted,
+  fromExternal,
+  split,
+  textOf,
+  type AwkValue,
+} from '#terminal/shell/awk/values.ts';
 
 export type AwkArray = Map<string, AwkValue>;
 
@@ -65,7 +71,8 @@ export class AwkMemory {
 
   /** @param variable has the format of fractions */
   text(value: AwkValue, variable = 'CONVFMT'): string {
-    const form = typeof value === 'number' && !Number.isInteger(value) ? this.plain(variable) : undefined;
+    const form =
+      typeof value === 'number' && !Number.isInteger(value) ? this.plain(variable) : undefined;
     return form === undefined ? textOf(value) : formatted([form, value]);
   }
 }

@@ -13,12 +13,27 @@ export type AwkExpression =
   | { readonly type: 'number'; readonly value: number }
   | { readonly type: 'string'; readonly value: string }
   | { readonly type: 'match'; readonly source: string }
-  | { readonly type: 'binary'; readonly operator: string; readonly left: AwkExpression; readonly right: AwkExpression }
+  | {
+      readonly type: 'binary';
+      readonly operator: string;
+      readonly left: AwkExpression;
+      readonly right: AwkExpression;
+    }
   | { readonly type: 'not' | 'minus' | 'plus'; readonly of: AwkExpression }
-  | { readonly type: 'assign'; readonly to: AwkPlace; readonly operator: string; readonly value: AwkExpression }
+  | {
+      readonly type: 'assign';
+      readonly to: AwkPlace;
+      readonly operator: string;
+      readonly value: AwkExpression;
+    }
   /** `i++` and `--i`. */
   | { readonly type: 'step'; readonly to: AwkPlace; readonly by: 1 | -1; readonly before: boolean }
-  | { readonly type: 'choice'; readonly test: AwkExpression; readonly yes: AwkExpression; readonly no: AwkExpression }
+  | {
+      readonly type: 'choice';
+      readonly test: AwkExpression;
+      readonly yes: AwkExpression;
+      readonly no: AwkExpression;
+    }
   | { readonly type: 'in'; readonly index: readonly AwkExpression[]; readonly name: string }
   | {
       readonly type: 'getline';
@@ -34,10 +49,19 @@ export interface AwkTarget {
 }
 
 export type AwkStatement =
-  | { readonly type: 'print' | 'printf'; readonly args: readonly AwkExpression[]; readonly to: AwkTarget | undefined }
+  | {
+      readonly type: 'print' | 'printf';
+      readonly args: readonly AwkExpression[];
+      readonly to: AwkTarget | undefined;
+    }
   | { readonly type: 'expression'; readonly of: AwkExpression }
   | { readonly type: 'block'; readonly body: readonly AwkStatement[] }
-  | { readonly type: 'if'; readonly test: AwkExpression; readonly yes: AwkStatement; readonly no: AwkStatement | undefined }
+  | {
+      readonly type: 'if';
+      readonly test: AwkExpression;
+      readonly yes: AwkStatement;
+      readonly no: AwkStatement | undefined;
+    }
   /** `first` runs before the test is looked at for the first time. */
   | {
       readonly type: 'while';
@@ -46,8 +70,17 @@ export type AwkStatement =
       readonly update: AwkStatement | undefined;
       readonly first: boolean;
     }
-  | { readonly type: 'each'; readonly variable: string; readonly name: string; readonly body: AwkStatement }
-  | { readonly type: 'delete'; readonly name: string; readonly index: readonly AwkExpression[] | undefined }
+  | {
+      readonly type: 'each';
+      readonly variable: string;
+      readonly name: string;
+      readonly body: AwkStatement;
+    }
+  | {
+      readonly type: 'delete';
+      readonly name: string;
+      readonly index: readonly AwkExpression[] | undefined;
+    }
   | { readonly type: 'next' | 'break' | 'continue' }
   | { readonly type: 'exit' | 'return'; readonly value: AwkExpression | undefined };
 
@@ -103,7 +136,10 @@ class Parser {
 
   #is(text: string): boolean {
     const token = this.#token;
-    return token?.text === text && (token.type === 'operator' || (token.type === 'name' && KEYWORDS.has(text)));
+    return (
+      token?.text === text &&
+      (token.type === 'operator' || (token.type === 'name' && KEYWORDS.has(text)))
+    );
   }
 
   #take(text: string): boolean {
@@ -113,7 +149,8 @@ class Parser {
   }
 
   #expect(text: string): void {
-    if (!this.#take(text)) throw trouble(`syntax error near ${this.#token?.text ?? 'the end'}, expected ${text}`);
+    if (!this.#take(text))
+      throw trouble(`syntax error near ${this.#token?.text ?? 'the end'}, expected ${text}`);
   }
 
   #lines(): void {
@@ -219,7 +256,12 @@ class Parser {
   #loop(): AwkStatement {
     this.#expect('(');
     const [variable, word, name, end] = this.#tokens.slice(this.#at, this.#at + 4);
-    if (variable?.type === 'name' && word?.text === 'in' && name?.type === 'name' && end?.text === ')') {
+    if (
+      variable?.type === 'name' &&
+      word?.text === 'in' &&
+      name?.type === 'name' &&
+      end?.text === ')'
+    ) {
       this.#at += 4;
       return { type: 'each', variable: variable.text, name: name.text, body: this.#inner() };
     }
@@ -237,9 +279,11 @@ class Parser {
   #simple(): AwkStatement {
     if (this.#take('print')) return this.#print('print');
     if (this.#take('printf')) return this.#print('printf');
-    for (const type of ['next', 'break', 'continue'] as const) if (this.#take(type)) return { type };
+    for (const type of ['next', 'break', 'continue'] as const)
+      if (this.#take(type)) return { type };
     for (const type of ['exit', 'return'] as const)
-      if (this.#take(type)) return { type, value: this.#isAtEnd() ? undefined : this.#expression() };
+      if (this.#take(type))
+        return { type, value: this.#isAtEnd() ? undefined : this.#expression() };
     if (this.#take('delete')) {
       const name = this.#name();
       return { type: 'delete', name, index: this.#take('[') ? this.#list(']') : undefined };
@@ -248,7 +292,9 @@ class Parser {
   }
 
   #isAtEnd(): boolean {
-    return this.#token === undefined || ['\n', ';', '}', '>', '>>', '|'].some((end) => this.#is(end));
+    return (
+      this.#token === undefined || ['\n', ';', '}', '>', '>>', '|'].some((end) => this.#is(end))
+    );
   }
 
   #print(type: 'print' | 'printf'): AwkStatement {
@@ -271,7 +317,8 @@ class Parser {
       } while (this.#take(','));
     }
     let to: AwkTarget | undefined;
-    for (const kind of ['>', '>>', '|'] as const) if (this.#take(kind)) to = { kind, name: this.#level(5) };
+    for (const kind of ['>', '>>', '|'] as const)
+      if (this.#take(kind)) to = { kind, name: this.#level(5) };
     this.#isPrinting = before;
     return { type, args, to };
   }
@@ -355,7 +402,9 @@ class Parser {
     if (this.#take('-')) return { type: 'minus', of: this.#unary() };
     if (this.#take('+')) return { type: 'plus', of: this.#unary() };
     const value = this.#stepped();
-    return this.#take('^') ? { type: 'binary', operator: '^', left: value, right: this.#unary() } : value;
+    return this.#take('^')
+      ? { type: 'binary', operator: '^', left: value, right: this.#unary() }
+      : value;
   }
 
   #stepped(): AwkExpression {
@@ -363,7 +412,8 @@ class Parser {
       ['++', 1],
       ['--', -1],
     ] as const)
-      if (this.#take(operator)) return { type: 'step', to: placeOf(this.#stepped()), by, before: true };
+      if (this.#take(operator))
+        return { type: 'step', to: placeOf(this.#stepped()), by, before: true };
     const value = this.#primary();
     if (value.type !== 'variable' && value.type !== 'item' && value.type !== 'field') return value;
     for (const [operator, by] of [
@@ -390,15 +440,25 @@ class Parser {
       case 'name':
         if (token.text === 'getline') {
           const into = this.#readInto();
-          return this.#take('<') ? { type: 'getline', into, from: { kind: '<', name: this.#primary() } } : { type: 'getline', into };
+          return this.#take('<')
+            ? { type: 'getline', into, from: { kind: '<', name: this.#primary() } }
+            : { type: 'getline', into };
         }
         if (KEYWORDS.has(token.text)) throw trouble(`syntax error near ${token.text}`);
         if (token.text === 'length') return { type: 'call', name: 'length', args: [] };
-        return this.#take('[') ? { type: 'item', name: token.text, index: this.#list(']') } : { type: 'variable', name: token.text };
+        return this.#take('[')
+          ? { type: 'item', name: token.text, index: this.#list(']') }
+          : { type: 'variable', name: token.text };
       case 'operator':
-        if (token.text === '$') return { type: 'field', at: this.#is('++') || this.#is('--') ? this.#stepped() : this.#signed() };
+        if (token.text === '$')
+          return {
+            type: 'field',
+            at: this.#is('++') || this.#is('--') ? this.#stepped() : this.#signed(),
+          };
         if (token.text === '(') return this.#group();
-        throw trouble(`syntax error near ${token.text === '\n' ? 'the end of a line' : token.text}`);
+        throw trouble(
+          `syntax error near ${token.text === '\n' ? 'the end of a line' : token.text}`,
+        );
     }
   }
 

@@ -26,7 +26,8 @@ class Records {
   *next<W>(separator: string): Task<string | undefined, W> {
     if (separator !== '\n' && this.#ahead.length === 0) {
       const text = textOfBytes(yield* readAll(this.#pipe));
-      const records = separator === '' ? text.replace(/^\n+/, '').split(/\n{2,}|\n$/) : split(text, separator);
+      const records =
+        separator === '' ? text.replace(/^\n+/, '').split(/\n{2,}|\n$/) : split(text, separator);
       this.#ahead = (records.at(-1) === '' ? records.slice(0, -1) : records).toReversed();
     }
     return this.#ahead.pop() ?? (yield* readLine(this.#pipe))?.text;
@@ -51,16 +52,22 @@ export class AwkStreams<W> {
   constructor(frame: ExecContext<W>, memory: AwkMemory, operands: readonly string[]) {
     this.#frame = frame;
     this.#memory = memory;
-    this.#operands = operands.every((word) => /^\w+=/.test(word)) ? [...operands, '-'] : [...operands];
+    this.#operands = operands.every((word) => /^\w+=/.test(word))
+      ? [...operands, '-']
+      : [...operands];
   }
 
   *nextRecord(): Task<string | undefined, W> {
     const memory = this.#memory;
     yield* this.flush();
     for (;;) {
-      const text = this.#input === undefined ? undefined : yield* this.#input.next<W>(textOf(memory.plain('RS')));
+      const text =
+        this.#input === undefined
+          ? undefined
+          : yield* this.#input.next<W>(textOf(memory.plain('RS')));
       if (text !== undefined) {
-        for (const name of ['NR', 'FNR']) memory.globals.set(name, numberOf(memory.plain(name)) + 1);
+        for (const name of ['NR', 'FNR'])
+          memory.globals.set(name, numberOf(memory.plain(name)) + 1);
         return text;
       }
       const operand = this.#operands.shift();
@@ -82,13 +89,20 @@ export class AwkStreams<W> {
     return yield* opened.records.next<W>(textOf(this.#memory.plain('RS')));
   }
 
-  *#open(kind: '<' | '|', name: string): Task<{ readonly records: Records; readonly code: number } | undefined, W> {
+  *#open(
+    kind: '<' | '|',
+    name: string,
+  ): Task<{ readonly records: Records; readonly code: number } | undefined, W> {
     if (kind === '<') {
-      const [input] = (yield* openInputs(this.#with({ stderr: { type: 'nothing' } }), 'awk', [name])).inputs;
+      const [input] = (yield* openInputs(this.#with({ stderr: { type: 'nothing' } }), 'awk', [
+        name,
+      ])).inputs;
       return input === undefined ? undefined : { records: new Records(input.pipe), code: 0 };
     }
     const pipe = new Pipe();
-    const code = yield* this.system(name, { stdout: { type: 'direct', terminal: false, write: (data) => pipe.write(data) } });
+    const code = yield* this.system(name, {
+      stdout: { type: 'direct', terminal: false, write: (data) => pipe.write(data) },
+    });
     if (pipe.overflowed) throw trouble(`${name} printed too much`);
     pipe.end();
     return { records: new Records(pipe), code };
@@ -126,7 +140,9 @@ export class AwkStreams<W> {
     yield* this.flush();
     const [text, code] = [this.#commands.get(name), this.#read.get(name)?.code];
     for (const open of [this.#commands, this.#files, this.#read]) open.delete(name);
-    return text === undefined ? (code ?? 0) : yield* this.system(name, { stdin: Pipe.of(bytesOfText(text)), typed: false });
+    return text === undefined
+      ? (code ?? 0)
+      : yield* this.system(name, { stdin: Pipe.of(bytesOfText(text)), typed: false });
   }
 
   *closeAll(): Task<void, W> {

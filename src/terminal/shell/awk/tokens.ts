@@ -17,9 +17,14 @@ const TOKEN =
 
 /** After these a `/` divides. */
 const endsValue = (token: AwkToken | undefined): boolean =>
-  token !== undefined && (token.type === 'operator' ? [')', ']', '$', '++', '--'].includes(token.text) : !KEYWORDS.has(token.text));
+  token !== undefined &&
+  (token.type === 'operator'
+    ? [')', ']', '$', '++', '--'].includes(token.text)
+    : !KEYWORDS.has(token.text));
 export const KEYWORDS: ReadonlySet<string> = new Set(
-  'BEGIN END function func if else while for do break continue next exit return delete in getline print printf'.split(' '),
+  'BEGIN END function func if else while for do break continue next exit return delete in getline print printf'.split(
+    ' ',
+  ),
 );
 
 /** @throws CommandError */
@@ -29,7 +34,8 @@ export function awkTokens(text: string): readonly AwkToken[] {
   while (at < text.length) {
     const ch = text[at] ?? '';
     if (ch === ' ' || ch === '\t' || ch === '\r') at++;
-    else if (ch === '\\' && /^\\\r?\n/.test(text.slice(at, at + 3))) at = text.indexOf('\n', at) + 1;
+    else if (ch === '\\' && /^\\\r?\n/.test(text.slice(at, at + 3)))
+      at = text.indexOf('\n', at) + 1;
     else if (ch === '#') at = text.indexOf('\n', at) < 0 ? text.length : text.indexOf('\n', at);
     else if (ch === '\n') {
       out.push({ type: 'operator', text: '\n' });
@@ -37,7 +43,11 @@ export function awkTokens(text: string): readonly AwkToken[] {
     } else if (ch === '"' || (ch === '/' && !endsValue(out.at(-1)))) {
       const end = closing(text, at, ch);
       const inside = text.slice(at + 1, end);
-      out.push(ch === '"' ? { type: 'string', text: unescape(inside) } : { type: 'match', text: inside.replaceAll('\\/', '/') });
+      out.push(
+        ch === '"'
+          ? { type: 'string', text: unescape(inside) }
+          : { type: 'match', text: inside.replaceAll('\\/', '/') },
+      );
       at = end + 1;
     } else {
       TOKEN.lastIndex = at;
@@ -45,7 +55,11 @@ export function awkTokens(text: string): readonly AwkToken[] {
       if (match === null) throw trouble(`syntax error at ${text.slice(at, at + 10)}`);
       const [, number, name, bracket, operator = ''] = match;
       if (number !== undefined) out.push({ type: 'number', text: number });
-      else if (name === undefined) out.push({ type: 'operator', text: operator === '**' ? '^' : operator === '**=' ? '^=' : operator });
+      else if (name === undefined)
+        out.push({
+          type: 'operator',
+          text: operator === '**' ? '^' : operator === '**=' ? '^=' : operator,
+        });
       else out.push({ type: bracket === '(' && !KEYWORDS.has(name) ? 'call' : 'name', text: name });
       at += match[0].length - (bracket ?? '').length;
     }
@@ -81,7 +95,11 @@ const ESCAPES: Readonly<Record<string, string>> = {
 /** An escape that is none stays, for expressions such as `"\."`. */
 export const unescape = (text: string): string =>
   mergeRawBytes(
-    text.replace(/\\(?:([0-7]{1,3})|([\s\S]))/g, (all, octal: string | undefined, ch: string | undefined) =>
-      octal === undefined ? (ESCAPES[ch ?? ''] ?? all) : textOfBytes(Uint8Array.of(Number.parseInt(octal, 8))),
+    text.replace(
+      /\\(?:([0-7]{1,3})|([\s\S]))/g,
+      (all, octal: string | undefined, ch: string | undefined) =>
+        octal === undefined
+          ? (ESCAPES[ch ?? ''] ?? all)
+          : textOfBytes(Uint8Array.of(Number.parseInt(octal, 8))),
     ),
   );

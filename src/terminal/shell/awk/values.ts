@@ -16,7 +16,8 @@ export type AwkValue = string | number | Numeric | undefined;
 const NUMBER = /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 
 /** What a text of the input, of `-v` or of `split` is. */
-export const fromExternal = (text: string): AwkValue => (NUMBER.test(text) ? { text, number: Number(text) } : text);
+export const fromExternal = (text: string): AwkValue =>
+  NUMBER.test(text) ? { text, number: Number(text) } : text;
 
 export function numberOf(value: AwkValue): number {
   if (typeof value === 'number') return value;
@@ -29,7 +30,8 @@ export function textOf(value: AwkValue): string {
   return typeof value === 'object' ? value.text : (value ?? '');
 }
 
-export const isTrue = (value: AwkValue): boolean => (typeof value === 'string' ? value !== '' : numberOf(value) !== 0);
+export const isTrue = (value: AwkValue): boolean =>
+  typeof value === 'string' ? value !== '' : numberOf(value) !== 0;
 
 /** Numbers by size, anything else as text. */
 export function compare(a: AwkValue, b: AwkValue): number {
@@ -39,7 +41,8 @@ export function compare(a: AwkValue, b: AwkValue): number {
 }
 
 export function calculate(operator: string, a: number, b: number): number {
-  if ((operator === '/' || operator === '%') && b === 0) throw new CommandError('awk: division by zero', 2);
+  if ((operator === '/' || operator === '%') && b === 0)
+    throw new CommandError('awk: division by zero', 2);
   switch (operator) {
     case '+':
       return a + b;
@@ -65,11 +68,18 @@ export function formatted(values: readonly AwkValue[]): string {
     .filter((kind) => kind !== '%');
   const args = rest.slice(0, kinds.length).map((value, i) => {
     const kind = kinds[i] ?? 's';
-    if (kind === 'c') return typeof value !== 'string' ? textOfBytes(Uint8Array.of(numberOf(value))) : textOf(value);
+    if (kind === 'c')
+      return typeof value !== 'string'
+        ? textOfBytes(Uint8Array.of(numberOf(value)))
+        : textOf(value);
     if (kind === 's') return textOf(value);
-    return String('diouxX'.includes(kind) ? BigInt(Math.trunc(numberOf(value)) || 0) : numberOf(value));
+    return String(
+      'diouxX'.includes(kind) ? BigInt(Math.trunc(numberOf(value)) || 0) : numberOf(value),
+    );
   });
-  return textOfBytes(format(text.replaceAll('\\', '\\\\'), [...args, ...kinds.slice(args.length).map(() => '')]));
+  return textOfBytes(
+    format(text.replaceAll('\\', '\\\\'), [...args, ...kinds.slice(args.length).map(() => '')]),
+  );
 }
 
 /**

@@ -38,11 +38,20 @@ export const unalias: ShellCommand = function* (frame, args) {
  * Runs a command with what its first word stands for. That word means itself there, so
  * `alias etcdctl='etcdctl -w table'` ends.
  */
-export function* runAlias<W>(name: string, text: string, args: readonly string[], frame: ExecContext<W>): Task<number, W> {
+export function* runAlias<W>(
+  name: string,
+  text: string,
+  args: readonly string[],
+  frame: ExecContext<W>,
+): Task<number, W> {
   const { aliases } = frame.state;
   aliases.delete(name);
   try {
-    return yield* frame.script(args.length === 0 ? text : `${text} ${quoteWords(args)}`, frame, name);
+    return yield* frame.script(
+      args.length === 0 ? text : `${text} ${quoteWords(args)}`,
+      frame,
+      name,
+    );
   } finally {
     aliases.set(name, text);
   }

@@ -3,7 +3,12 @@
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath, HOME } from '#terminal/file-request.ts';
 import { alias, unalias } from '#terminal/shell/commands/aliases.ts';
-import { idle, readOptions, splitAssignments, unsupported } from '#terminal/shell/commands/options.ts';
+import {
+  idle,
+  readOptions,
+  splitAssignments,
+  unsupported,
+} from '#terminal/shell/commands/options.ts';
 import { read } from '#terminal/shell/commands/read.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -12,7 +17,14 @@ import { afterProblem } from '#terminal/shell/problem.ts';
 import { filesMatching } from '#terminal/shell/words/expand.ts';
 import { numberIn, unsetItem } from '#terminal/shell/words/numbers.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
-import { environment, loginEnvironment, meant, namesWith, setVariable, variable } from '#terminal/shell/state.ts';
+import {
+  environment,
+  loginEnvironment,
+  meant,
+  namesWith,
+  setVariable,
+  variable,
+} from '#terminal/shell/state.ts';
 import { exportNames } from '#terminal/shell/commands/declare.ts';
 import { getopts, mapfile } from '#terminal/shell/commands/script-builtins.ts';
 import { setOptions, shopt, ulimit, umask } from '#terminal/shell/commands/set-options.ts';
@@ -29,8 +41,10 @@ const cd: ShellCommand = function* (frame, args, name) {
   const target = word === '-' ? (variable(state, 'OLDPWD') ?? state.cwd) : word;
   const path = resolvePath(target, state.cwd);
   const answer = yield* state.shared.host.file({ type: 'list', path });
-  if (answer.type === 'error') throw new CommandError(`${name}: ${word}: ${sentence(answer.message)}`);
-  if (answer.type === 'names' && !answer.folder) throw new CommandError(`${name}: ${word}: Not a directory`);
+  if (answer.type === 'error')
+    throw new CommandError(`${name}: ${word}: ${sentence(answer.message)}`);
+  if (answer.type === 'names' && !answer.folder)
+    throw new CommandError(`${name}: ${word}: Not a directory`);
   setVariable(state, 'OLDPWD', state.cwd);
   state.cwd = path;
   if (word === '-') yield* print(frame, `${path}\n`);
@@ -45,19 +59,31 @@ const folderStack: ShellCommand = function* (frame, args, name) {
   if (name !== 'pushd' && word !== undefined) throw unsupported(name, word, 'use cd');
   if (name !== 'dirs') {
     const [target, ...left] = word === undefined ? folders : [word, ...folders];
-    if (target === undefined) throw new CommandError(`${name}: ${name === 'popd' ? 'directory stack empty' : 'no other directory'}`);
+    if (target === undefined)
+      throw new CommandError(
+        `${name}: ${name === 'popd' ? 'directory stack empty' : 'no other directory'}`,
+      );
     yield* cd(frame, [target], name);
     state.folders = name === 'pushd' ? [cwd, ...left] : left;
   }
-  const shown = [state.cwd, ...state.folders].map((path) => (`${path}/`.startsWith(`${HOME}/`) ? `~${path.slice(HOME.length)}` : path));
+  const shown = [state.cwd, ...state.folders].map((path) =>
+    `${path}/`.startsWith(`${HOME}/`) ? `~${path.slice(HOME.length)}` : path,
+  );
   yield* print(frame, `${shown.join(' ')}\n`);
   return 0;
 };
 
 const printenv: ShellCommand = function* (frame, given) {
   const args = readOptions('printenv', given, '').rest;
-  const env = new Map(Object.entries(args.length === 0 ? environment(frame.state, {}) : loginEnvironment(frame.state)));
-  const lines = args.length === 0 ? Array.from(env, (pair) => pair.join('=')) : args.flatMap((name) => env.get(name) ?? []);
+  const env = new Map(
+    Object.entries(
+      args.length === 0 ? environment(frame.state, {}) : loginEnvironment(frame.state),
+    ),
+  );
+  const lines =
+    args.length === 0
+      ? Array.from(env, (pair) => pair.join('='))
+      : args.flatMap((name) => env.get(name) ?? []);
   yield* print(frame, lines.map((line) => `${line}\n`).join(''));
   return lines.length < args.length ? 1 : 0;
 };
@@ -93,7 +119,8 @@ const unset: ShellCommand = function* (frame, args) {
     }
     if (state.variables.get(name)?.fixed === true || state.arrays.get(name)?.fixed === true)
       throw new CommandError(`unset: ${name}: cannot unset: readonly variable`);
-    const wasVariable = !flags.has('f') && (state.variables.delete(name) || state.arrays.delete(name));
+    const wasVariable =
+      !flags.has('f') && (state.variables.delete(name) || state.arrays.delete(name));
     if (!wasVariable && !flags.has('v')) state.functions.delete(name);
   }
   return 0;
@@ -108,7 +135,8 @@ const letNumbers: ShellCommand = function* (frame, args) {
 };
 
 function numberGiven(name: string, [word]: readonly string[], fallback: number): number {
-  if (word !== undefined && !/^\s*[-+]?\d+\s*$/.test(word)) throw new CommandError(`${name}: ${word}: numeric argument required`, 2);
+  if (word !== undefined && !/^\s*[-+]?\d+\s*$/.test(word))
+    throw new CommandError(`${name}: ${word}: numeric argument required`, 2);
   return Number(word ?? fallback);
 }
 
@@ -136,11 +164,16 @@ const source: ShellCommand = function* (frame, args, name) {
   const special = specialFile(file, frame);
   const answer =
     special === undefined
-      ? yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(file, frame.state.cwd) })
+      ? yield* frame.state.shared.host.file({
+          type: 'read',
+          path: resolvePath(file, frame.state.cwd),
+        })
       : ({ type: 'data', data: yield* readAll(special) } as const);
   if (answer.type !== 'data') {
     if (/(^|\/)(\.?(bashrc|profile|bash_profile|zshrc))$/.test(file)) return 0; // there is nothing to read again
-    throw new CommandError(`${file}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+    throw new CommandError(
+      `${file}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+    );
   }
   const before = frame.state.args;
   if (rest.length > 0) frame.state.args = rest;
@@ -186,10 +219,15 @@ const history: ShellCommand = function* (frame, args) {
 const at: ShellCommand = function* (frame, args) {
   const [first = '', ...rest] = args;
   const node = /^(.+):$/.exec(first)?.[1];
-  if (node === undefined) throw new CommandError('at: a member and a colon must follow, as in `at leader: etcdctl get k`', 2);
+  if (node === undefined)
+    throw new CommandError(
+      'at: a member and a colon must follow, as in `at leader: etcdctl get k`',
+      2,
+    );
   const { env, argv } = splitAssignments(rest);
   if (argv.length === 0) throw new CommandError('a command must follow `at NODE:`', 2);
-  if (argv[0] === 'play') throw new CommandError('`at NODE:` stands before etcdctl commands, not before play', 2);
+  if (argv[0] === 'play')
+    throw new CommandError('`at NODE:` stands before etcdctl commands, not before play', 2);
   const before = frame.state.node;
   frame.state.node = node;
   try {

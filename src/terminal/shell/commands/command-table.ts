@@ -70,7 +70,9 @@ export const TOOLS: Readonly<Record<string, ShellCommand>> = {
   hash: which,
   // `command NAME` is run by simple.ts.
   command: (frame, args, name) =>
-    args[0] === '-p' || args[0] === '--' ? frame.command(['command', ...args.slice(1)], frame) : which(frame, args, name),
+    args[0] === '-p' || args[0] === '--'
+      ? frame.command(['command', ...args.slice(1)], frame)
+      : which(frame, args, name),
   getopt,
   wget,
   ...INSTALL_TOOLS,
@@ -79,7 +81,11 @@ export const TOOLS: Readonly<Record<string, ShellCommand>> = {
 };
 
 /** What changes the shell itself, and members, whom only the terminal can start. */
-export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = { ...BUILTINS, ...JOB_COMMANDS, etcd: etcdCommand };
+export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = {
+  ...BUILTINS,
+  ...JOB_COMMANDS,
+  etcd: etcdCommand,
+};
 
 /** The command of a name. */
 export function findCommand(name: string): ShellCommand | undefined {

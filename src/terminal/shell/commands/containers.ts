@@ -18,27 +18,42 @@ const VALUES = (
 /** Skips options before the inner command; `withValue` are those that take a word. */
 function withoutOptions(args: readonly string[], withValue: readonly string[]): readonly string[] {
   let i = 0;
-  for (let arg = args[i]; arg?.startsWith('-') === true && arg !== '--'; arg = args[i]) i += withValue.includes(arg) ? 2 : 1;
+  for (let arg = args[i]; arg?.startsWith('-') === true && arg !== '--'; arg = args[i])
+    i += withValue.includes(arg) ? 2 : 1;
   return args.slice(args[i] === '--' ? i + 1 : i);
 }
 
 /** `docker run -d IMAGE etcd …`: beside the shell, its log in a file with the container's name. */
-function* detached<W>(frame: ExecContext<W>, options: readonly string[], argv: readonly string[]): Task<number, W> {
+function* detached<W>(
+  frame: ExecContext<W>,
+  options: readonly string[],
+  argv: readonly string[],
+): Task<number, W> {
   const at = options.indexOf('--name');
   const log = `${(at < 0 ? undefined : options[at + 1]) ?? 'etcd'}.log`;
-  yield* printError(frame, `# there are no containers here: etcd runs beside this shell, its log is written to ${log}\n`);
-  return yield* frame.script(`${argv.map(inSingleQuotes).join(' ')} > ${inSingleQuotes(log)} 2>&1 &`, frame, 'docker');
+  yield* printError(
+    frame,
+    `# there are no containers here: etcd runs beside this shell, its log is written to ${log}\n`,
+  );
+  return yield* frame.script(
+    `${argv.map(inSingleQuotes).join(' ')} > ${inSingleQuotes(log)} 2>&1 &`,
+    frame,
+    'docker',
+  );
 }
 
 const isDetach = (word: string): boolean => word === '--detach' || /^-[it]*d[it]*$/.test(word);
 
 /** What a script that looks for a container of etcd is to go on with; undefined where somebody only looks. */
 function found(verb: string, after: readonly string[]): string | undefined {
-  if (verb === 'ps' || verb === 'container') return after.some((word) => /^-\w*q/.test(word) || word === '--quiet') ? 'etcd' : undefined;
+  if (verb === 'ps' || verb === 'container')
+    return after.some((word) => /^-\w*q/.test(word) || word === '--quiet') ? 'etcd' : undefined;
   const at = after.findIndex((word) => word === '-o' || word === '--output');
   const form =
-    after.find((word) => /^(-o|--output)=?\w/.test(word))?.replace(/^(-o|--output)=?/, '') ?? (at < 0 ? undefined : after[at + 1]);
-  if (verb !== 'get' || !/^pods?$|^po$/.test(after.find((word) => !word.startsWith('-')) ?? '')) return undefined;
+    after.find((word) => /^(-o|--output)=?\w/.test(word))?.replace(/^(-o|--output)=?/, '') ??
+    (at < 0 ? undefined : after[at + 1]);
+  if (verb !== 'get' || !/^pods?$|^po$/.test(after.find((word) => !word.startsWith('-')) ?? ''))
+    return undefined;
   return form === 'name'
     ? 'pod/etcd'
     : form?.startsWith('jsonpath') === true || form?.startsWith('custom-columns') === true
@@ -51,15 +66,23 @@ function found(verb: string, after: readonly string[]): string | undefined {
  * as if inside.
  */
 const containers: ShellCommand = function* (frame, words, name) {
-  const [verb = '', ...after] = withoutOptions(words[0] === 'container' && words.length > 2 ? words.slice(1) : words, VALUES);
+  const [verb = '', ...after] = withoutOptions(
+    words[0] === 'container' && words.length > 2 ? words.slice(1) : words,
+    VALUES,
+  );
   if (verb === 'exec') {
     const inside = withoutOptions(after, VALUES);
     // A search that found nothing, as in `docker exec $(docker ps …) etcdctl`, leaves out the container.
-    const rest = /(^|\/)(etcdctl|etcdutl|sh|bash)$/.test(inside[0] ?? '') && inside[1] !== '--' ? inside : inside.slice(1);
+    const rest =
+      /(^|\/)(etcdctl|etcdutl|sh|bash)$/.test(inside[0] ?? '') && inside[1] !== '--'
+        ? inside
+        : inside.slice(1);
     const variables: Record<string, string> = {};
     for (const [i, word] of after.entries()) {
       const match =
-        after[i - 1] === '-e' || after[i - 1] === '--env' ? /^(\w+)=(.*)$/s.exec(word) : /^(?:--env=|-e=?)(\w+)=(.*)$/s.exec(word);
+        after[i - 1] === '-e' || after[i - 1] === '--env'
+          ? /^(\w+)=(.*)$/s.exec(word)
+          : /^(?:--env=|-e=?)(\w+)=(.*)$/s.exec(word);
       if (match !== null) variables[match[1] ?? ''] = match[2] ?? '';
     }
     const argv = withoutOptions(rest, VALUES);
@@ -69,14 +92,21 @@ const containers: ShellCommand = function* (frame, words, name) {
     return yield* frame.command(argv, frame, variables);
   }
   if (verb === 'run') {
-    const at = after.findLastIndex((word, i) => i > 0 && /(^|\/)etcd(ctl)?$/.test(word) && after[i - 1]?.startsWith('-') !== true);
+    const at = after.findLastIndex(
+      (word, i) =>
+        i > 0 && /(^|\/)etcd(ctl)?$/.test(word) && after[i - 1]?.startsWith('-') !== true,
+    );
     const argv = after.slice(at);
-    if (at >= 0 && after.slice(0, at).some(isDetach)) return yield* detached(frame, after.slice(0, at), argv);
+    if (at >= 0 && after.slice(0, at).some(isDetach))
+      return yield* detached(frame, after.slice(0, at), argv);
     if (at >= 0) return yield* frame.command(argv, frame);
   }
   const container = found(verb, after);
   if (container === undefined)
-    yield* printError(frame, `${name} ${verb}: there are no containers here, and none are needed: the members run in this page already\n`);
+    yield* printError(
+      frame,
+      `${name} ${verb}: there are no containers here, and none are needed: the members run in this page already\n`,
+    );
   else yield* print(frame, `${container}\n`);
   return 0;
 };

@@ -4,7 +4,16 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { exportedFunction, makeLocal, meant, namesWith, ownArray, setVariable, variable, type ShellState } from '#terminal/shell/state.ts';
+import {
+  exportedFunction,
+  makeLocal,
+  meant,
+  namesWith,
+  ownArray,
+  setVariable,
+  variable,
+  type ShellState,
+} from '#terminal/shell/state.ts';
 import { DECLARING_LOCALLY } from '#terminal/shell/words/assign.ts';
 import { integerIn } from '#terminal/shell/words/numbers.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
@@ -12,7 +21,11 @@ import { quoteWord } from '#base/text/shell-quote.ts';
 export const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 
 /** What `declare -p` and `declare -f` print. */
-function declarationOf<W>(state: ShellState<W>, name: string, isFunction: boolean): string | undefined {
+function declarationOf<W>(
+  state: ShellState<W>,
+  name: string,
+  isFunction: boolean,
+): string | undefined {
   const found = state.functions.get(name);
   if (isFunction) return found?.source.slice(found.node.pos, found.node.end);
   const quote = (text: string): string => `"${text.replace(/["$`\\]/g, '\\$&')}"`;
@@ -33,13 +46,20 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
     for (const word of words) {
       const found = state.functions.get(word);
       if (found === undefined) throw new CommandError(`export: ${word}: not a function`);
-      setVariable(state, exportedFunction(word), found.source.slice(found.node.pos, found.node.end), true);
+      setVariable(
+        state,
+        exportedFunction(word),
+        found.source.slice(found.node.pos, found.node.end),
+        true,
+      );
     }
     return 0;
   }
   if ((flags.has('p') || flags.has('f')) && DECLARING_LOCALLY.has(name)) {
     const every = flags.has('f') ? [...state.functions.keys()].sort() : namesWith(state, '');
-    const texts = (words.length > 0 ? words : every).flatMap((word) => declarationOf(state, word, flags.has('f')) ?? []);
+    const texts = (words.length > 0 ? words : every).flatMap(
+      (word) => declarationOf(state, word, flags.has('f')) ?? [],
+    );
     yield* print(frame, texts.map((text) => `${text}\n`).join(''));
     return texts.length < words.length ? 1 : 0;
   }
@@ -63,21 +83,32 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
 };
 
 /** @param name of the command @param word `NAME` or `NAME=value` */
-function declareOne<W>(frame: ExecContext<W>, name: string, word: string, flags: ReadonlyMap<string, string>): void {
+function declareOne<W>(
+  frame: ExecContext<W>,
+  name: string,
+  word: string,
+  flags: ReadonlyMap<string, string>,
+): void {
   const { state } = frame;
   const [key = '', value] = word.split(/=(.*)/s);
   if (!NAME.test(key)) throw new CommandError(`${name}: ${word}: not a valid identifier`);
   if (DECLARING_LOCALLY.has(name) && !flags.has('g')) makeLocal(state, key);
   if (flags.has('n') && DECLARING_LOCALLY.has(name)) {
-    state.variables.set(key, { value: meant(state, value ?? variable(state, key) ?? ''), exported: false, isReference: true });
+    state.variables.set(key, {
+      value: meant(state, value ?? variable(state, key) ?? ''),
+      exported: false,
+      isReference: true,
+    });
     return;
   }
   const old = state.variables.get(key);
   const isInteger = old?.isInteger === true || flags.has('i');
   const exported = name === 'export' ? !flags.has('n') : flags.has('x') || old?.exported === true;
   const letters = ['l', 'u'].find((letter) => flags.has(letter)) ?? old?.letters;
-  if (!state.arrays.has(key)) state.variables.set(key, { value: undefined, ...old, exported, isInteger, letters });
-  if (value !== undefined) setVariable(state, key, isInteger ? String(integerIn(frame, value)) : value);
+  if (!state.arrays.has(key))
+    state.variables.set(key, { value: undefined, ...old, exported, isInteger, letters });
+  if (value !== undefined)
+    setVariable(state, key, isInteger ? String(integerIn(frame, value)) : value);
   if (name !== 'readonly' && !flags.has('r')) return;
   const made = state.variables.get(key);
   if (made !== undefined) state.variables.set(key, { ...made, fixed: true });

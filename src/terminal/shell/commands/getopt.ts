@@ -24,7 +24,11 @@ export const getopt: ShellCommand = function* (frame, args) {
   const others: string[] = [];
   const problems: string[] = [];
   for (let word = words.shift(); word !== undefined && word !== '--'; word = words.shift()) {
-    if (flags.has('a') && known.some((one) => one.replace(/(?<!:):+$/, '') === `-${word?.split('=')[0] ?? ''}`)) word = `-${word}`;
+    if (
+      flags.has('a') &&
+      known.some((one) => one.replace(/(?<!:):+$/, '') === `-${word?.split('=')[0] ?? ''}`)
+    )
+      word = `-${word}`;
     const [, name, glued] = /^(--[^=]+)(?:=(.*))?$/s.exec(word) ?? /^(-.)(.+)?$/s.exec(word) ?? [];
     const form = known.find((one) => one.replace(/(?<!:):+$/, '') === name);
     if (name === undefined) others.push(word);
@@ -38,7 +42,12 @@ export const getopt: ShellCommand = function* (frame, args) {
       else options.push(name, quote(value));
     }
   }
-  if (!flags.has('q')) for (const problem of problems) yield* printError(frame, `${flags.get('n') ?? 'getopt'}: ${problem}\n`);
-  yield* print(frame, ` ${[...options, '--', ...[...others, ...words].map((word) => quote(word))].join(' ')}\n`);
+  if (!flags.has('q'))
+    for (const problem of problems)
+      yield* printError(frame, `${flags.get('n') ?? 'getopt'}: ${problem}\n`);
+  yield* print(
+    frame,
+    ` ${[...options, '--', ...[...others, ...words].map((word) => quote(word))].join(' ')}\n`,
+  );
   return problems.length === 0 ? 0 : 1;
 };

@@ -4,7 +4,12 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { membersOf } from '#terminal/shell/commands/process-commands.ts';
-import { deliveredAs, signalCode, signalName, signalScript } from '#terminal/shell/commands/traps.ts';
+import {
+  deliveredAs,
+  signalCode,
+  signalName,
+  signalScript,
+} from '#terminal/shell/commands/traps.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
 import { jobLine, type Job } from '#terminal/shell/jobs.ts';
 import { Interrupted } from '#terminal/shell/task.ts';
@@ -25,7 +30,10 @@ const jobs: ShellCommand = function* (frame, args) {
     );
   for (const job of list) {
     const line = jobLine(job, job === all.list().at(-1));
-    yield* print(frame, flags.has('p') ? `${job.pid}\n` : flags.has('l') ? line.replace('  ', `  ${job.pid} `) : line);
+    yield* print(
+      frame,
+      flags.has('p') ? `${job.pid}\n` : flags.has('l') ? line.replace('  ', `  ${job.pid} `) : line,
+    );
   }
   for (const job of list) if (job.task.done && !flags.has('p')) all.forget(job);
   return 0;
@@ -38,7 +46,9 @@ const fg: ShellCommand = function* (frame, args) {
   yield* print(frame, `${job.text}\n`);
   job.told = true;
   // A Ctrl-C reaches the job as if it had been started here.
-  group.processes.set(`job ${job.number}`, (signal) => shared.scheduler.signal(job.group, signal, signal === 'INT' ? 130 : 137));
+  group.processes.set(`job ${job.number}`, (signal) =>
+    shared.scheduler.signal(job.group, signal, signal === 'INT' ? 130 : 137),
+  );
   try {
     yield { type: 'ended', tasks: [job.task] };
   } finally {
@@ -60,7 +70,8 @@ const wait: ShellCommand = function* (frame, args) {
   const { jobs: all } = frame.state.shared;
   const { flags, rest: names } = readOptions('wait', args, 'nf');
   const { state } = frame;
-  const isOwn = (job: Job): boolean => (state.script === undefined ? !state.within.includes(job.group) : job.parent === state);
+  const isOwn = (job: Job): boolean =>
+    state.script === undefined ? !state.within.includes(job.group) : job.parent === state;
   const own = all.list().filter((job) => job.isDisowned !== true && isOwn(job));
   const chosen = names.length === 0 ? own : names.map((name) => all.find(name));
   if (flags.has('n')) {
@@ -99,14 +110,17 @@ function playWords(signal: string, member: string): readonly string[] {
 
 const kill: ShellCommand = function* (frame, args) {
   const { shared } = frame.state;
-  const words = args.map((arg, i) => (i === 0 ? arg.replace(/^-(?=\d|[A-Za-z]{3})/, '-s') : arg.replace(/^-(?=\d+$)/, '')));
+  const words = args.map((arg, i) =>
+    i === 0 ? arg.replace(/^-(?=\d|[A-Za-z]{3})/, '-s') : arg.replace(/^-(?=\d+$)/, ''),
+  );
   const { flags, rest: names } = readOptions('kill', words, 'lLs:n:', 'signal=s');
   if (flags.has('l') || flags.has('L')) {
     yield* print(frame, 'INT KILL TERM\n');
     return 0;
   }
   const given = flags.get('s') ?? flags.get('n') ?? 'TERM';
-  if (names.length === 0) throw new CommandError('kill: usage: kill [-s sigspec | -signum] pid | %job …', 2);
+  if (names.length === 0)
+    throw new CommandError('kill: usage: kill [-s sigspec | -signum] pid | %job …', 2);
   const signal = signalName(given, 'kill');
   // Signal 0 only asks whether the process is there.
   const isSent = given !== '0';
@@ -115,13 +129,21 @@ const kill: ShellCommand = function* (frame, args) {
     const job: Job | undefined = shared.jobs.find(name);
     const member = membersOf(frame).find(({ pid }) => pid === name);
     if (member !== undefined && shared.host.play !== undefined) {
-      const words = playWords(signal, member.name).map((text) => ({ type: 'word', text, column: 0, quoted: false }) as const);
+      const words = playWords(signal, member.name).map(
+        (text) => ({ type: 'word', text, column: 0, quoted: false }) as const,
+      );
       if (isSent) code = (yield* shared.host.play(words, frame.streams)) || code;
-    } else if (signalCode(signal) > signalCode('TERM')) throw unsupported('kill', `${signal} for a job`, 'use play freeze and play thaw');
-    else if (name === SHELL_PID ? isSent && !signalScript(frame, signal) : job === undefined || job.task.done) {
+    } else if (signalCode(signal) > signalCode('TERM'))
+      throw unsupported('kill', `${signal} for a job`, 'use play freeze and play thaw');
+    else if (
+      name === SHELL_PID
+        ? isSent && !signalScript(frame, signal)
+        : job === undefined || job.task.done
+    ) {
       yield* printError(frame, `sh: kill: (${name}) - No such process\n`);
       code = 1;
-    } else if (isSent && job !== undefined) shared.scheduler.signal(job.group, deliveredAs(signal), signalCode(signal));
+    } else if (isSent && job !== undefined)
+      shared.scheduler.signal(job.group, deliveredAs(signal), signalCode(signal));
   }
   return code;
 };
@@ -135,7 +157,8 @@ export const JOB_COMMANDS: Readonly<Record<string, ShellCommand>> = {
   disown: function* ({ state: { shared } }, args) {
     const { flags, rest } = readOptions('disown', args, 'ahr');
     const named = (rest.length > 0 ? rest : ['%%']).flatMap((name) => shared.jobs.find(name) ?? []);
-    if (!flags.has('h')) for (const job of flags.size > 0 ? shared.jobs.list() : named) job.isDisowned = true;
+    if (!flags.has('h'))
+      for (const job of flags.size > 0 ? shared.jobs.list() : named) job.isDisowned = true;
     return 0;
   },
 };

@@ -21,22 +21,33 @@ export interface Options {
  * @param long names between blanks: `lines=n` stands for a letter, `suffix:` takes a value, `color` may have one
  * @throws CommandError
  */
-export function readOptions(tool: string, args: readonly string[], letters: string, long = ''): Options {
+export function readOptions(
+  tool: string,
+  args: readonly string[],
+  letters: string,
+  long = '',
+): Options {
   const given: (readonly [string, string])[] = [];
   const rest: string[] = [];
   const forms = letters.match(/\w:*/g) ?? [];
   const longForms = long.match(/\S+/g) ?? [];
-  const formOf = (letter: string): string | undefined => forms.find((form) => form.startsWith(letter));
+  const formOf = (letter: string): string | undefined =>
+    forms.find((form) => form.startsWith(letter));
   const unknown = (option: string): CommandError => {
-    const known = [...forms.map((form) => `-${form}`), ...longForms.flatMap((form) => (form.includes('=') ? [] : `--${form}`))];
+    const known = [
+      ...forms.map((form) => `-${form}`),
+      ...longForms.flatMap((form) => (form.includes('=') ? [] : `--${form}`)),
+    ];
     const list = known.join(' ').replaceAll(':', '') || 'none';
-    if (option === '--help' || option === '--version') return new OwnHelp(`${tool} of etcd playground; options: ${list}\n`, 0);
+    if (option === '--help' || option === '--version')
+      return new OwnHelp(`${tool} of etcd playground; options: ${list}\n`, 0);
     return unsupported(tool, `option ${option}`, `there are ${list}`);
   };
   let at = 0;
   const valueOf = (option: string): string => {
     const value = args[++at];
-    if (value === undefined) throw new CommandError(`${tool}: option ${option} requires an argument`, 2);
+    if (value === undefined)
+      throw new CommandError(`${tool}: option ${option} requires an argument`, 2);
     return value;
   };
   for (let arg = args[0]; arg !== undefined && arg !== '--'; arg = args[++at]) {
@@ -45,7 +56,8 @@ export function readOptions(tool: string, args: readonly string[], letters: stri
       if (letters.startsWith('+')) break;
     } else if (arg.startsWith('--')) {
       const [name = '', value] = arg.slice(2).split(/=(.*)/s);
-      const [own, letter] = longForms.find((form) => form.split(/[=:]/)[0] === name)?.split('=') ?? [];
+      const [own, letter] =
+        longForms.find((form) => form.split(/[=:]/)[0] === name)?.split('=') ?? [];
       const form = letter === undefined ? own : formOf(letter);
       if (form === undefined) throw unknown(`--${name}`);
       given.push([letter ?? name, value ?? (needsValue(form) ? valueOf(arg) : '')]);
@@ -54,11 +66,19 @@ export function readOptions(tool: string, args: readonly string[], letters: stri
         const letter = left.charAt(0);
         const form = formOf(letter);
         if (form === undefined) throw unknown(`-${letter}`);
-        given.push([letter, form === letter ? '' : left === letter && needsValue(form) ? valueOf(`-${letter}`) : left.slice(1)]);
+        given.push([
+          letter,
+          form === letter
+            ? ''
+            : left === letter && needsValue(form)
+              ? valueOf(`-${letter}`)
+              : left.slice(1),
+        ]);
         if (form !== letter) break;
       }
   }
-  const all = (wanted: string): readonly string[] => given.flatMap(([letter, value]) => (letter === wanted ? [value] : []));
+  const all = (wanted: string): readonly string[] =>
+    given.flatMap(([letter, value]) => (letter === wanted ? [value] : []));
   return { flags: new Map(given), all, rest: [...rest, ...args.slice(at + 1)] };
 }
 
@@ -86,7 +106,11 @@ export function splitAssignments(args: readonly string[]): {
 } {
   const env: Record<string, string> = {};
   let i = 0;
-  for (let match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[i] ?? ''); match !== null; match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[++i] ?? ''))
+  for (
+    let match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[i] ?? '');
+    match !== null;
+    match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[++i] ?? '')
+  )
     env[match[1] ?? ''] = match[2] ?? '';
   return { env, argv: args.slice(i) };
 }

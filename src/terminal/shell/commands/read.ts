@@ -29,13 +29,19 @@ export const read: ShellCommand = function* (frame, args) {
   if (prompt !== '' && frame.streams.typed) yield* print(frame, prompt);
   const number = Number(flags.get('u') ?? '0');
   const input = number === 0 ? frame.streams.stdin : frame.streams.more?.get(number);
-  if (!(input instanceof Pipe)) throw new CommandError(`read: ${number}: invalid file descriptor: Bad file descriptor`);
+  if (!(input instanceof Pipe))
+    throw new CommandError(`read: ${number}: invalid file descriptor: Bad file descriptor`);
   if (flags.get('t') === '0') return input.isReadable ? 0 : 1;
-  if (flags.has('t') && !(yield* comesWithin(frame, input, spanMicros(flags.get('t') ?? '') ?? 0))) return TIMED_OUT;
+  if (flags.has('t') && !(yield* comesWithin(frame, input, spanMicros(flags.get('t') ?? '') ?? 0)))
+    return TIMED_OUT;
   const delimiter = flags.get('d');
   if (flags.has('N')) throw unsupported('read', '-N', 'use -n, or head -c');
-  let line = yield* readLine(input, delimiter === undefined ? undefined : (bytesOfText(delimiter)[0] ?? 0));
-  const goesOn = (part: string): boolean => !flags.has('r') && delimiter === undefined && part.replaceAll('\\\\', '').endsWith('\\');
+  let line = yield* readLine(
+    input,
+    delimiter === undefined ? undefined : (bytesOfText(delimiter)[0] ?? 0),
+  );
+  const goesOn = (part: string): boolean =>
+    !flags.has('r') && delimiter === undefined && part.replaceAll('\\\\', '').endsWith('\\');
   while (line?.complete === true && goesOn(line.text)) {
     const next = yield* readLine(input);
     line = { text: line.text.slice(0, -1) + (next?.text ?? ''), complete: next?.complete === true };
@@ -49,11 +55,17 @@ export const read: ShellCommand = function* (frame, args) {
   // A terminal gives whole lines here: what was typed behind the characters is dropped.
   const isCut = taken.length < whole.length;
   if (isCut && !frame.streams.typed)
-    input.unread(bytesOfText(whole.slice(taken.length) + (line?.complete === true ? (delimiter ?? '\n') : '')));
+    input.unread(
+      bytesOfText(whole.slice(taken.length) + (line?.complete === true ? (delimiter ?? '\n') : '')),
+    );
   const wanted = names.length === 0 ? ['REPLY'] : names;
   const separators = names.length === 0 ? '' : (variable(frame.state, 'IFS') ?? ' \t\n');
   const isArray = flags.has('a');
-  const pieces = fieldsOf(taken.match(flags.has('r') ? /[^]/g : /\\?[^]/g) ?? [], separators, isArray ? Infinity : wanted.length);
+  const pieces = fieldsOf(
+    taken.match(flags.has('r') ? /[^]/g : /\\?[^]/g) ?? [],
+    separators,
+    isArray ? Infinity : wanted.length,
+  );
   for (const [i, name] of wanted.entries()) {
     if (!NAME.test(name)) throw new CommandError(`read: ${name}: not a valid identifier`);
     if (isArray) {
@@ -73,7 +85,8 @@ export const read: ShellCommand = function* (frame, args) {
  * @param line its characters, each with the backslash that takes its meaning
  */
 function fieldsOf(line: readonly string[], separators: string, count: number): readonly string[] {
-  const separates = (at: number): boolean => at < line.length && separators.includes(line[at] ?? '');
+  const separates = (at: number): boolean =>
+    at < line.length && separators.includes(line[at] ?? '');
   const isBlank = (at: number): boolean => separates(at) && ' \t\n'.includes(line[at] ?? '');
   const textOf = (from: number, to: number): string =>
     line

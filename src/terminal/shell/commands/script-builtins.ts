@@ -13,7 +13,8 @@ import { textOfBytes } from '#base/bytes.ts';
 export const getopts: ShellCommand = function* (frame, args) {
   const { state } = frame;
   const [letters, name, ...given] = args;
-  if (letters === undefined || name === undefined) throw new CommandError('getopts: usage: getopts optstring name [arg ...]', 2);
+  if (letters === undefined || name === undefined)
+    throw new CommandError('getopts: usage: getopts optstring name [arg ...]', 2);
   const words = given.length > 0 ? given : state.args;
   const index = Number(variable(state, 'OPTIND') ?? '1') || 1;
   const at = Number(variable(state, 'OPTPOS') ?? '1') || 1;
@@ -60,7 +61,11 @@ export const mapfile: ShellCommand = function* (frame, args) {
   const skipped = lines.slice(Number(flags.get('s') ?? '0'));
   const count = Number(flags.get('n') ?? '0');
   const array = new ShellArray(false);
-  array.append((count > 0 ? skipped.slice(0, count) : skipped).map((line) => (flags.has('t') || end === '\0' ? line : line + end)));
+  array.append(
+    (count > 0 ? skipped.slice(0, count) : skipped).map((line) =>
+      flags.has('t') || end === '\0' ? line : line + end,
+    ),
+  );
   putArray(frame.state, rest[0] ?? 'MAPFILE', array);
   return 0;
 };

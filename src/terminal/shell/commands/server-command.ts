@@ -3,7 +3,13 @@
 import { resolvePath } from '#terminal/file-request.ts';
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { flagList, USAGE } from '#terminal/etcd-flags/help.ts';
-import { loadingLine, prepare, startFromFile, type Preparation, type ServerStart } from '#terminal/etcd-flags/start.ts';
+import {
+  loadingLine,
+  prepare,
+  startFromFile,
+  type Preparation,
+  type ServerStart,
+} from '#terminal/etcd-flags/start.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
@@ -16,19 +22,27 @@ const PROXIES = new Set(['gateway', 'grpc-proxy']);
 export const etcdCommand: ShellCommand = function* (frame, args) {
   const [first = ''] = args;
   if (PROXIES.has(first)) {
-    yield* printError(frame, `etcd ${first}: there are no proxies here; clients reach every member directly\n`);
+    yield* printError(
+      frame,
+      `etcd ${first}: there are no proxies here; clients reach every member directly\n`,
+    );
     return 1;
   }
   const { state } = frame;
   const profile = state.shared.host.profile();
-  const prepared = orProblem([], () => prepare(args, environment(state, {}), { cwd: state.cwd, profile }));
+  const prepared = orProblem([], () =>
+    prepare(args, environment(state, {}), { cwd: state.cwd, profile }),
+  );
   switch (prepared.type) {
     case 'help':
       yield* printError(frame, USAGE);
       yield* print(frame, `\n${flagList(profile)}`);
       return 0;
     case 'version':
-      return yield* state.shared.host.run({ argv: ['etcd', '--version'], env: {}, streams: frame.streams, node: undefined }, state.group);
+      return yield* state.shared.host.run(
+        { argv: ['etcd', '--version'], env: {}, streams: frame.streams, node: undefined },
+        state.group,
+      );
     case 'file':
       return yield* serve(frame, args, yield* fromFile(frame, prepared.path));
     case 'ready':
@@ -42,26 +56,43 @@ function orProblem(lines: ServerStart['lines'], step: () => Preparation): Prepar
     return step();
   } catch (error) {
     if (!(error instanceof ServerProblem)) throw error;
-    return { type: 'ready', start: { lines, notes: [], outcome: { type: 'problem', problem: error } } };
+    return {
+      type: 'ready',
+      start: { lines, notes: [], outcome: { type: 'problem', problem: error } },
+    };
   }
 }
 
 function* fromFile<W>(frame: ExecContext<W>, path: string): Task<ServerStart, W> {
   const { state } = frame;
-  const answer = yield* state.shared.host.file({ type: 'read', path: resolvePath(path, state.cwd) });
+  const answer = yield* state.shared.host.file({
+    type: 'read',
+    path: resolvePath(path, state.cwd),
+  });
   const lines = [loadingLine(path)];
   const done = orProblem(lines, () => {
     if (answer.type !== 'data') {
-      const reason = answer.type === 'error' ? sentence(answer.message).toLowerCase() : 'cannot be read';
+      const reason =
+        answer.type === 'error' ? sentence(answer.message).toLowerCase() : 'cannot be read';
       throw new ServerProblem('verify', `open ${path}: ${reason}`);
     }
-    return { type: 'ready', start: startFromFile(path, answer.data, { cwd: state.cwd, profile: state.shared.host.profile() }) };
+    return {
+      type: 'ready',
+      start: startFromFile(path, answer.data, {
+        cwd: state.cwd,
+        profile: state.shared.host.profile(),
+      }),
+    };
   });
   if (done.type !== 'ready') throw new TypeError(`a file leads to a start, not to ${done.type}`);
   return done.start;
 }
 
-function* serve<W>(frame: ExecContext<W>, args: readonly string[], start: ServerStart): Task<number, W> {
+function* serve<W>(
+  frame: ExecContext<W>,
+  args: readonly string[],
+  start: ServerStart,
+): Task<number, W> {
   const { host } = frame.state.shared;
   const { outcome } = start;
   if (outcome.type === 'problem' && outcome.problem.kind === 'usage') {
@@ -70,7 +101,10 @@ function* serve<W>(frame: ExecContext<W>, args: readonly string[], start: Server
   }
   for (const note of start.notes) yield* printError(frame, `# ${note}`);
   if (host.serve === undefined) {
-    yield* printError(frame, 'etcd: a member is started by the terminal itself, not by a program in it\n');
+    yield* printError(
+      frame,
+      'etcd: a member is started by the terminal itself, not by a program in it\n',
+    );
     return 1;
   }
   const code = yield* host.serve({ start, args, streams: frame.streams }, frame.state.group);

@@ -40,7 +40,9 @@ export const SET_LETTERS = 'aeuxETHmCfvhBPbp';
 export const setOptions: ShellCommand = function* (frame, args) {
   const { state } = frame;
   if (args.length === 0) {
-    const lines = [...state.variables].flatMap(([name, { value }]) => (value === undefined ? [] : `${name}=${quoteWord(value)}\n`));
+    const lines = [...state.variables].flatMap(([name, { value }]) =>
+      value === undefined ? [] : `${name}=${quoteWord(value)}\n`,
+    );
     yield* print(frame, lines.sort().join(''));
   }
   for (let i = 0; i < args.length; i++) {
@@ -48,23 +50,29 @@ export const setOptions: ShellCommand = function* (frame, args) {
     const [, sign, letters = ''] = /^([-+])([A-Za-z]+)$/.exec(arg) ?? [];
     if (sign === undefined) {
       if (/^--./.test(arg)) readOptions('set', [arg], SET_LETTERS);
-      if (arg !== '-' || i + 1 < args.length) state.args = args.slice(arg === '--' || arg === '-' ? i + 1 : i);
+      if (arg !== '-' || i + 1 < args.length)
+        state.args = args.slice(arg === '--' || arg === '-' ? i + 1 : i);
       return 0;
     }
     for (const letter of letters) {
-      if (letter !== 'o') readOptions('set', [`-${letter}`], sign === '+' ? `${SET_LETTERS}knt` : SET_LETTERS);
+      if (letter !== 'o')
+        readOptions('set', [`-${letter}`], sign === '+' ? `${SET_LETTERS}knt` : SET_LETTERS);
       const name = letter === 'o' ? args[++i] : undefined;
       if (letter === 'o' && name === undefined) {
         for (const [long, short] of Object.entries(NAMES))
           yield* print(
             frame,
-            sign === '+' ? `set ${state.options.has(short) ? '-' : '+'}o ${long}\n` : settingLine(long, state.options.has(short)),
+            sign === '+'
+              ? `set ${state.options.has(short) ? '-' : '+'}o ${long}\n`
+              : settingLine(long, state.options.has(short)),
           );
         return 0;
       }
       if (sign === '+' && /^(?:keyword|noexec|onecmd)$/.test(name ?? '')) continue; // they are never on
-      const option = name === undefined ? letter : Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
-      if (option === undefined) throw new CommandError(`set: ${name ?? ''}: invalid option name`, 2);
+      const option =
+        name === undefined ? letter : Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
+      if (option === undefined)
+        throw new CommandError(`set: ${name ?? ''}: invalid option name`, 2);
       if (sign + option === '+B') throw unsupported('set', '+B', 'quote the braces');
       if (sign + option === '-v') yield* printError(frame, 'set: -v shows nothing here: use -x\n');
       if (sign === '-') state.options.add(option);
@@ -74,9 +82,20 @@ export const setOptions: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-const settingLine = (name: string, isOn: boolean): string => `${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`;
+const settingLine = (name: string, isOn: boolean): string =>
+  `${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`;
 
-const SHOPT_DONE = ['dotglob', 'extglob', 'failglob', 'globstar', 'inherit_errexit', 'lastpipe', 'nocaseglob', 'nocasematch', 'nullglob'];
+const SHOPT_DONE = [
+  'dotglob',
+  'extglob',
+  'failglob',
+  'globstar',
+  'inherit_errexit',
+  'lastpipe',
+  'nocaseglob',
+  'nocasematch',
+  'nullglob',
+];
 /** Aliases are always expanded; the others are about typing, which is the page's. */
 const SHOPT_HARMLESS =
   /^(?:expand_aliases|hist\w+|\w+hist|check\w+|\w+spell|\w*comp(?!at)\w*|autocd|huponexit|direxpand|force_fignore|mailwarn|promptvars)$/;
@@ -98,12 +117,25 @@ export const shopt: ShellCommand = function* (frame, args) {
     );
   const isOn = (name: string): boolean => options.has(NAMES[name] ?? name);
   for (const name of rest.length > 0 ? rest : SHOPT_DONE) {
-    const restoring = flags.has('o') ? `set ${isOn(name) ? '-' : '+'}o` : `shopt -${isOn(name) ? 's' : 'u'}`;
-    if (!changes) yield* print(frame, flags.has('q') ? '' : flags.has('p') ? `${restoring} ${name}\n` : settingLine(name, isOn(name)));
-    else if (name === 'patsub_replacement') options[flags.has('u') ? 'add' : 'delete'](PLAIN_AMPERSAND);
+    const restoring = flags.has('o')
+      ? `set ${isOn(name) ? '-' : '+'}o`
+      : `shopt -${isOn(name) ? 's' : 'u'}`;
+    if (!changes)
+      yield* print(
+        frame,
+        flags.has('q')
+          ? ''
+          : flags.has('p')
+            ? `${restoring} ${name}\n`
+            : settingLine(name, isOn(name)),
+      );
+    else if (name === 'patsub_replacement')
+      options[flags.has('u') ? 'add' : 'delete'](PLAIN_AMPERSAND);
     else if (flags.has('u')) options.delete(name);
-    else if (SHOPT_DONE.includes(name) || SHOPT_HARMLESS.test(name) || SHOPT_USUAL.test(name)) options.add(name);
-    else if (SHOPT_RARE.test(name)) yield* printError(frame, `shopt: ${name} changes nothing here\n`);
+    else if (SHOPT_DONE.includes(name) || SHOPT_HARMLESS.test(name) || SHOPT_USUAL.test(name))
+      options.add(name);
+    else if (SHOPT_RARE.test(name))
+      yield* printError(frame, `shopt: ${name} changes nothing here\n`);
     else throw unsupported('shopt', name, `there are ${SHOPT_DONE.join(' ')}`);
   }
   return changes || rest.every(isOn) ? 0 : 1;
@@ -123,7 +155,8 @@ export const ulimit: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('ulimit', args, 'SHcdefilmnqrstuvx');
   const { state } = frame;
   const kind = [...flags.keys()].find((letter) => /[a-z]/.test(letter)) ?? 'f';
-  if (rest[0] === undefined) yield* print(frame, `${state.limits[kind] ?? (kind === 'n' ? '1048576' : 'unlimited')}\n`);
+  if (rest[0] === undefined)
+    yield* print(frame, `${state.limits[kind] ?? (kind === 'n' ? '1048576' : 'unlimited')}\n`);
   else state.limits = { ...state.limits, [kind]: rest[0] };
   return 0;
 };

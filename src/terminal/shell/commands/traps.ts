@@ -41,15 +41,18 @@ export const signalName = (word: string, tool = 'trap'): string => {
 };
 
 /** The exit code of what a signal ends. */
-export const signalCode = (name: string): number => 128 + Number(Object.keys(NUMBERS).find((number) => NUMBERS[number] === name) ?? 0);
+export const signalCode = (name: string): number =>
+  128 + Number(Object.keys(NUMBERS).find((number) => NUMBERS[number] === name) ?? 0);
 
 /** Programs know three signals; any other ends them as TERM does. */
-export const deliveredAs = (name: string): 'INT' | 'KILL' | 'TERM' => (name === 'INT' || name === 'KILL' ? name : 'TERM');
+export const deliveredAs = (name: string): 'INT' | 'KILL' | 'TERM' =>
+  name === 'INT' || name === 'KILL' ? name : 'TERM';
 
 /** `kill $$`. @returns whether the script was still there */
 export function signalScript<W>({ state }: ExecContext<W>, name: string): boolean {
   const { script } = state;
-  if (script === undefined) throw unsupported('kill', "a signal to the terminal's shell", 'use exit, or timeout');
+  if (script === undefined)
+    throw unsupported('kill', "a signal to the terminal's shell", 'use exit, or timeout');
   if (script.hasEnded) return false;
   if (name === 'KILL') script.state.traps.clear();
   if (script.state.traps.has(name)) script.pending.add(name);
@@ -88,7 +91,8 @@ export const trap: ShellCommand = function* (frame, args) {
   if (names.length === 0) traps.delete(signalName(text));
   for (const name of names.map((word) => signalName(word))) {
     if (text === '-') traps.delete(name);
-    else if (name === 'DEBUG') throw new CommandError('trap: DEBUG is not supported here: `set -x` shows each command');
+    else if (name === 'DEBUG')
+      throw new CommandError('trap: DEBUG is not supported here: `set -x` shows each command');
     else traps.set(name, text);
   }
   return 0;
@@ -109,7 +113,12 @@ export function* withTraps<W>(frame: ExecContext<W>, run: () => Task<number, W>)
     else if (!(error instanceof ExitShell)) throw error;
     ({ code } = error);
   }
-  const names = interrupted === undefined ? ['EXIT'] : code === signalCode('KILL') ? [] : [NUMBERS[code - 128] ?? 'TERM', 'EXIT'];
+  const names =
+    interrupted === undefined
+      ? ['EXIT']
+      : code === signalCode('KILL')
+        ? []
+        : [NUMBERS[code - 128] ?? 'TERM', 'EXIT'];
   for (const name of names) {
     const text = state.traps.get(name);
     state.traps.delete(name);

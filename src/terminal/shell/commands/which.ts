@@ -6,17 +6,33 @@ import { printError, print } from '#terminal/shell/exec-context.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
 /** @param isOwn whether a name is a command of the shell */
-export const whichCommand = (isOwn: (name: string) => boolean, isBuiltin: (name: string) => boolean): ShellCommand =>
+export const whichCommand = (
+  isOwn: (name: string) => boolean,
+  isBuiltin: (name: string) => boolean,
+): ShellCommand =>
   function* (frame, args, tool) {
     let code = 0;
-    const { flags, rest } = readOptions(tool, args, { type: 'afpPt', hash: 'r', command: 'pvV' }[tool] ?? 'as');
-    const isTold = (tool === 'type' && !['p', 'P', 't'].some((letter) => flags.has(letter))) || flags.has('V');
+    const { flags, rest } = readOptions(
+      tool,
+      args,
+      { type: 'afpPt', hash: 'r', command: 'pvV' }[tool] ?? 'as',
+    );
+    const isTold =
+      (tool === 'type' && !['p', 'P', 't'].some((letter) => flags.has(letter))) || flags.has('V');
     const wantsFile = tool === 'which' || flags.has('P');
     for (const name of rest) {
       const { functions, shared, cwd } = frame.state;
       const bare = name.slice(name.lastIndexOf('/') + 1);
-      const kind = wantsFile ? 'file' : functions.has(name) && !flags.has('f') ? 'function' : isBuiltin(name) ? 'builtin' : 'file';
-      const isScript = name !== bare && (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
+      const kind = wantsFile
+        ? 'file'
+        : functions.has(name) && !flags.has('f')
+          ? 'function'
+          : isBuiltin(name)
+            ? 'builtin'
+            : 'file';
+      const isScript =
+        name !== bare &&
+        (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
       if (kind === 'file' && !shared.host.programs.includes(bare) && !isOwn(bare) && !isScript) {
         code = 1;
         if (isTold || tool === 'hash') yield* printError(frame, `${tool}: ${name}: not found\n`);

@@ -27,7 +27,9 @@ const detach = <W>(frame: ExecContext<W>, argv: readonly string[]): Task<number,
 const setsid: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('setsid', args, '+cwf', 'ctty=c wait=w fork=f');
   if (rest.length === 0) return 0;
-  return yield* flags.has('f') && !flags.has('w') ? detach(frame, rest) : frame.command(rest, frame);
+  return yield* flags.has('f') && !flags.has('w')
+    ? detach(frame, rest)
+    : frame.command(rest, frame);
 };
 
 const sudo: ShellCommand = function* (frame, args) {
@@ -44,10 +46,23 @@ const sudo: ShellCommand = function* (frame, args) {
 };
 
 const env: ShellCommand = function* (frame, args) {
-  const { flags, all: each, rest } = readOptions('env', args, '+iu:C:v', 'unset=u ignore-environment=i debug=v chdir=C default-signal');
+  const {
+    flags,
+    all: each,
+    rest,
+  } = readOptions(
+    'env',
+    args,
+    '+iu:C:v',
+    'unset=u ignore-environment=i debug=v chdir=C default-signal',
+  );
   const state = fork(frame.state);
   if (flags.has('i')) state.variables.clear();
-  if (flags.has('C') && (yield* frame.command(['cd', flags.get('C') ?? ''], { ...frame, state })) !== 0) return 125;
+  if (
+    flags.has('C') &&
+    (yield* frame.command(['cd', flags.get('C') ?? ''], { ...frame, state })) !== 0
+  )
+    return 125;
   for (const name of each('u')) state.variables.delete(name);
   const { env: more, argv } = splitAssignments(rest);
   if (argv.length > 0) return yield* frame.command(['command', ...argv], { ...frame, state }, more);
@@ -66,7 +81,10 @@ const nohup: ShellCommand = function* (frame, given) {
   yield* empty(opened, frame);
   const file = { type: 'file', file: opened } as const;
   const both = stderr.type === 'direct' && stderr.terminal ? file : stderr;
-  return yield* frame.command(args, { ...frame, streams: { stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: file, stderr: both } });
+  return yield* frame.command(args, {
+    ...frame,
+    streams: { stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: file, stderr: both },
+  });
 };
 
 /** Priorities and buffers are not simulated. */
@@ -79,19 +97,28 @@ const passing = (letters: string, long = ''): ShellCommand =>
 /** A script ends with the command that takes its place. A terminal stays. */
 const exec: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('exec', args, '+cla:');
-  const code = yield* frame.command([...(flags.has('c') ? ['env', '-i'] : ['command']), ...rest], frame);
+  const code = yield* frame.command(
+    [...(flags.has('c') ? ['env', '-i'] : ['command']), ...rest],
+    frame,
+  );
   if (frame.state.script === undefined) return code;
   frame.state.traps.clear();
   throw new ExitShell(code);
 };
 
 function* timeout<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
-  const { flags, rest } = readOptions('timeout', args, '+vs:k:', 'signal=s kill-after=k verbose=v preserve-status foreground');
+  const { flags, rest } = readOptions(
+    'timeout',
+    args,
+    '+vs:k:',
+    'signal=s kill-after=k verbose=v preserve-status foreground',
+  );
   const [span = '', ...argv] = rest;
   const sent = signalName(flags.get('s') ?? 'TERM', 'timeout');
   const grace = spanMicros(flags.get('k') ?? '');
   const micros = spanMicros(span);
-  if (micros === undefined || argv.length === 0) throw new CommandError(`timeout: invalid time interval '${span}'`, 125);
+  if (micros === undefined || argv.length === 0)
+    throw new CommandError(`timeout: invalid time interval '${span}'`, 125);
   const { shared, group } = frame.state;
   const own = shared.scheduler.newGroup('timeout');
   const state = fork(frame.state, own);
@@ -105,7 +132,8 @@ function* timeout<W>(frame: ExecContext<W>, args: readonly string[]): Task<numbe
       if (micros === 0) return 0;
       yield* shared.host.sleep(micros);
       isLate = true;
-      if (flags.has('v')) yield* printError(frame, `timeout: sending signal ${sent} to command '${argv[0] ?? ''}'\n`);
+      if (flags.has('v'))
+        yield* printError(frame, `timeout: sending signal ${sent} to command '${argv[0] ?? ''}'\n`);
       shared.scheduler.signal(own, deliveredAs(sent), signalCode(sent));
       if (grace === undefined) return 0;
       yield* shared.host.sleep(grace);
@@ -114,7 +142,9 @@ function* timeout<W>(frame: ExecContext<W>, args: readonly string[]): Task<numbe
     })(),
     group,
   );
-  group.processes.set('timeout', (signal) => shared.scheduler.signal(own, signal, signal === 'INT' ? 130 : 143));
+  group.processes.set('timeout', (signal) =>
+    shared.scheduler.signal(own, signal, signal === 'INT' ? 130 : 143),
+  );
   try {
     yield { type: 'ended', tasks: [task] };
   } finally {
@@ -135,10 +165,16 @@ const watch: ShellCommand = function* (frame, args) {
     'interval=n differences=d no-title=t color=c precise=p exec=x errexit=e',
   );
   const every = spanMicros(flags.get('n') ?? '2');
-  if (words.length === 0 || every === undefined || every <= 0) throw new CommandError('watch: usage: watch [-n SECONDS] COMMAND', 1);
+  if (words.length === 0 || every === undefined || every <= 0)
+    throw new CommandError('watch: usage: watch [-n SECONDS] COMMAND', 1);
   for (let round = 0; round < WATCH_ROUNDS_MAX; round++) {
-    if (!flags.has('t')) yield* print(frame, `Every ${(every / 1e6).toFixed(1)}s: ${words.join(' ')}\n\n`);
-    const code = yield* frame.script(flags.has('x') ? quoteWords(words) : words.join(' '), { ...frame, state: fork(frame.state) }, 'watch');
+    if (!flags.has('t'))
+      yield* print(frame, `Every ${(every / 1e6).toFixed(1)}s: ${words.join(' ')}\n\n`);
+    const code = yield* frame.script(
+      flags.has('x') ? quoteWords(words) : words.join(' '),
+      { ...frame, state: fork(frame.state) },
+      'watch',
+    );
     if (code !== 0 && flags.has('e')) return code;
     yield* print(frame, '\n');
     yield* frame.state.shared.host.sleep(every);
@@ -163,12 +199,19 @@ const flock: ShellCommand = function* (frame, args) {
   const sink = isNumber ? frame.streams.more?.get(Number(name)) : undefined;
   if (isNumber && (sink === undefined || !('type' in sink) || sink.type !== 'file'))
     throw new CommandError(`flock: ${name}: Bad file descriptor`, 65);
-  const file = sink !== undefined && 'type' in sink && sink.type === 'file' ? sink.file : yield* openFile(name, true, frame);
+  const file =
+    sink !== undefined && 'type' in sink && sink.type === 'file'
+      ? sink.file
+      : yield* openFile(name, true, frame);
   if (flags.has('u')) {
     locks.delete(file.path);
     return 0;
   }
-  const until = flags.has('n') ? 0 : flags.has('w') ? host.now() + Number(flags.get('w')) * 1e6 : Infinity;
+  const until = flags.has('n')
+    ? 0
+    : flags.has('w')
+      ? host.now() + Number(flags.get('w')) * 1e6
+      : Infinity;
   while (locks.has(file.path) && locks.get(file.path) !== file) {
     if (host.now() >= until) return Number(flags.get('E') ?? '1');
     yield* host.sleep(LOCK_LOOKS_MICROS);
@@ -200,10 +243,17 @@ function* sh<W>(frame: ExecContext<W>, args: readonly string[], name: string): T
   const state = childShell(frame.state);
   state.isFile = !flags.has('c');
   if (flags.has('c')) state.options.add('c');
-  const letters = Array.from(SET_LETTERS).flatMap((letter) => (flags.has(letter) ? `-${letter}` : []));
-  yield* setOptions({ ...frame, state }, [...letters, ...all('o').flatMap((option) => ['-o', option]), '--'], 'set');
+  const letters = Array.from(SET_LETTERS).flatMap((letter) =>
+    flags.has(letter) ? `-${letter}` : [],
+  );
+  yield* setOptions(
+    { ...frame, state },
+    [...letters, ...all('o').flatMap((option) => ['-o', option]), '--'],
+    'set',
+  );
   const run = function* (text: string, title: string, words: readonly string[]): Task<number, W> {
-    if (flags.has('n') && (parse(text).errors ?? []).length > 0) throw new CommandError(`${title}: syntax error`, 2);
+    if (flags.has('n') && (parse(text).errors ?? []).length > 0)
+      throw new CommandError(`${title}: syntax error`, 2);
     if (flags.has('n')) return 0;
     state.args = words;
     state.name = title;
@@ -215,9 +265,15 @@ function* sh<W>(frame: ExecContext<W>, args: readonly string[], name: string): T
     return yield* run(first, rest[1] ?? name, rest.slice(2));
   }
   if (first !== undefined && first !== '-' && !flags.has('s')) {
-    const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(first, frame.state.cwd) });
+    const answer = yield* frame.state.shared.host.file({
+      type: 'read',
+      path: resolvePath(first, frame.state.cwd),
+    });
     if (answer.type !== 'data')
-      throw new CommandError(`${name}: ${first}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`, 127);
+      throw new CommandError(
+        `${name}: ${first}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+        127,
+      );
     return yield* run(textOfBytes(answer.data), first, rest.slice(1));
   }
   if (frame.streams.typed) {

@@ -9,7 +9,8 @@ import { unescape } from '#terminal/shell/tools/format.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
 import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 
-const LONG = 'null=0 no-run-if-empty=r max-args=n max-procs=P delimiter=d arg-file=a verbose=t replace=i';
+const LONG =
+  'null=0 no-run-if-empty=r max-args=n max-procs=P delimiter=d arg-file=a verbose=t replace=i';
 const ARGUMENTS_MAX = 4096;
 /** With a greater exit code it gives up: a command ended with 255, or is not there. */
 const SOME_FAILED = 123;
@@ -26,9 +27,13 @@ export function* xargs<W>(frame: ExecContext<W>, args: readonly string[]): Task<
   const [input] = (yield* openInputs(frame, 'xargs', all('a'))).inputs;
   if (input === undefined) return 1;
   const text = textOfBytes(yield* readAll(input.pipe));
-  const quiet = { ...frame, streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } };
+  const quiet = {
+    ...frame,
+    streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false },
+  };
   // Only ASCII whitespace separates words: `\s` would also match a byte order mark or a no-break space in a key.
-  const wordsOf = (some: string): readonly string[] => (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|[^ \t-\r])+/g) ?? []).map(unquoted);
+  const wordsOf = (some: string): readonly string[] =>
+    (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|[^ \t-\r])+/g) ?? []).map(unquoted);
   const separator = flags.has('0') ? '\0' : delimiter;
   const whole = text.split('\n').filter((line) => /[^ \t-\r]/.test(line));
   const items =
@@ -42,12 +47,22 @@ export function* xargs<W>(frame: ExecContext<W>, args: readonly string[]): Task<
     if (code > SOME_FAILED) return;
     if (flags.has('t')) yield* printError(frame, `${argv.join(' ')}\n`);
     const ended = yield* frame.command(['command', ...argv], quiet);
-    if (ended !== 0) code = ended === 255 ? 124 : ended === 127 && !(argv[0] ?? '').endsWith('sh') ? ended : SOME_FAILED;
+    if (ended !== 0)
+      code =
+        ended === 255
+          ? 124
+          : ended === 127 && !(argv[0] ?? '').endsWith('sh')
+            ? ended
+            : SOME_FAILED;
   };
-  if (replace !== undefined) for (const item of items) yield* run(command.map((word) => word.replaceAll(replace, () => item)));
+  if (replace !== undefined)
+    for (const item of items)
+      yield* run(command.map((word) => word.replaceAll(replace, () => item)));
   else if (lines > 0 && separator === undefined)
-    for (let from = 0; from < whole.length; from += lines) yield* run([...command, ...wordsOf(whole.slice(from, from + lines).join(' '))]);
+    for (let from = 0; from < whole.length; from += lines)
+      yield* run([...command, ...wordsOf(whole.slice(from, from + lines).join(' '))]);
   else if (items.length > 0 || !flags.has('r'))
-    for (let from = 0; from < Math.max(1, items.length); from += per) yield* run([...command, ...items.slice(from, from + per)]);
+    for (let from = 0; from < Math.max(1, items.length); from += per)
+      yield* run([...command, ...items.slice(from, from + per)]);
   return code;
 }

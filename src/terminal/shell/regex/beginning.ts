@@ -24,7 +24,8 @@ function longer(way: Way, anyCase: boolean): readonly Way[] {
     if (steps.size > 2 * FIRST_WAYS_MAX) return [way];
     if (step.type === 'fork') steps.add(step.next).add(step.other);
     else if (step.type === 'mark' || step.type === 'look') steps.add(step.next);
-    else if ('test' in step && step.test.ignoreCase === anyCase) ways.push({ source: way.source + step.test.source, step: step.next });
+    else if ('test' in step && step.test.ignoreCase === anyCase)
+      ways.push({ source: way.source + step.test.source, step: step.next });
     else return [way];
   }
   return ways;
@@ -32,11 +33,22 @@ function longer(way: Way, anyCase: boolean): readonly Way[] {
 
 /** The `.{0,40}` of `.{0,40}word`, with which people look into a long line. */
 function optionalRun(first: Step, anyCase: boolean): Way | undefined {
-  if (first.type !== 'fork' || first.next.type !== 'character' || first.next.test.ignoreCase !== anyCase) return undefined;
+  if (
+    first.type !== 'fork' ||
+    first.next.type !== 'character' ||
+    first.next.test.ignoreCase !== anyCase
+  )
+    return undefined;
   const { test } = first.next;
   let step: Step = first;
   for (let count = 1; count <= OPTIONAL_MAX; count++) {
-    if (step.type !== 'fork' || step.other !== first.other || step.next.type !== 'character' || step.next.test !== test) break;
+    if (
+      step.type !== 'fork' ||
+      step.other !== first.other ||
+      step.next.type !== 'character' ||
+      step.next.test !== test
+    )
+      break;
     step = step.next.next;
     if (step === first.other) return { source: `${test.source}{0,${count}}`, step };
   }

@@ -1,6 +1,13 @@
 /** Reads a regular expression into steps. JavaScript's engine is left with single characters and anchors. */
 
-import { characterSource, ESCAPE, ESCAPING_SET, OCTAL, POSIX_SET, setSource } from '#terminal/shell/regex/sets.ts';
+import {
+  characterSource,
+  ESCAPE,
+  ESCAPING_SET,
+  OCTAL,
+  POSIX_SET,
+  setSource,
+} from '#terminal/shell/regex/sets.ts';
 
 /** POSIX's extended expressions; awk's, in whose sets a backslash escapes; Perl's, of `grep -P` and jq. */
 export type Dialect = 'posix' | 'awk' | 'perl';
@@ -12,8 +19,19 @@ export type Step =
   | { readonly type: 'fork'; readonly id: number; next: Step; other: Step }
   /** Group N lies between the marks 2N and 2N + 1; `again` is a reference to it. */
   | { readonly type: 'mark'; readonly slot: number; readonly next: Step }
-  | { readonly type: 'again'; readonly slot: number; readonly anyCase: boolean; readonly next: Step }
-  | { readonly type: 'look'; readonly inner: Step; readonly backwards: boolean; readonly wanted: boolean; readonly next: Step }
+  | {
+      readonly type: 'again';
+      readonly slot: number;
+      readonly anyCase: boolean;
+      readonly next: Step;
+    }
+  | {
+      readonly type: 'look';
+      readonly inner: Step;
+      readonly backwards: boolean;
+      readonly wanted: boolean;
+      readonly next: Step;
+    }
   /** `(?~…)`, for the shell's `!(…)`: any text that `inner` does not match as a whole. */
   | { readonly type: 'except'; readonly inner: Step; readonly next: Step };
 
@@ -28,7 +46,13 @@ const REPETITION = /[*+?]|\{(?:\d+|\d*,\d*)\}/y;
 const PERL_REPETITION = /[*+?]|\{\d+(?:,\d*)?\}/y;
 const ANCHORS: Readonly<Record<string, string>> = { '^': '^', $: '$', '\\b': '\\b', '\\B': '\\B' };
 const GNU_ANCHORS: typeof ANCHORS = { ...ANCHORS, '\\<': '\\b(?=\\w)', '\\>': '\\b(?!\\w)' };
-const PERL_ANCHORS: typeof ANCHORS = { ...ANCHORS, $: '(?=\\n?$)', '\\A': '^', '\\z': '$', '\\Z': '(?=\\n?$)' };
+const PERL_ANCHORS: typeof ANCHORS = {
+  ...ANCHORS,
+  $: '(?=\\n?$)',
+  '\\A': '^',
+  '\\z': '$',
+  '\\Z': '(?=\\n?$)',
+};
 
 const mark =
   (slot: number): Part =>
@@ -75,10 +99,12 @@ export class Compiled {
     const rows: Part[] = [];
     do {
       const parts: Part[] = [];
-      while (this.#take(depth === 0 ? /$|(?=\|)/y : /$|(?=[|)])/y) === undefined) parts.push(this.#repeated(this.#single(depth), depth));
+      while (this.#take(depth === 0 ? /$|(?=\|)/y : /$|(?=[|)])/y) === undefined)
+        parts.push(this.#repeated(this.#single(depth), depth));
       rows.push(this.#counted(inRow(parts)));
     } while (this.#take(/\|/y) !== undefined);
-    return (next, backwards) => rows.map((row) => row(next, backwards)).reduceRight((other, one) => this.#fork(one, other));
+    return (next, backwards) =>
+      rows.map((row) => row(next, backwards)).reduceRight((other, one) => this.#fork(one, other));
   }
 
   /** Counts within counts multiply. */
@@ -93,7 +119,9 @@ export class Compiled {
     const part = this.#counted(single);
     const sign = this.#take(this.#dialect === 'perl' ? PERL_REPETITION : REPETITION);
     if (sign === undefined) return part;
-    const [from = '', to = from] = ({ '*': '0,', '+': '1,', '?': '0,1' }[sign] ?? sign.slice(1, -1)).split(',');
+    const [from = '', to = from] = (
+      { '*': '0,', '+': '1,', '?': '0,1' }[sign] ?? sign.slice(1, -1)
+    ).split(',');
     if (depth > DEPTH_MAX || (to !== '' && Number(to) < Number(from))) throw new SyntaxError(sign);
     const isLazy = this.#dialect === 'perl' && this.#take(/\?/y) !== undefined;
     const whole: Part = (next, backwards) => {
@@ -114,7 +142,8 @@ export class Compiled {
     const flags = this.#take(/\(\?[is]+\)/y);
     this.#flags += flags?.slice(2, -1) ?? '';
     // GNU passes over a repetition of nothing.
-    if (flags !== undefined || (!isPerl && this.#take(/[*+?]/y) !== undefined)) return (next) => next;
+    if (flags !== undefined || (!isPerl && this.#take(/[*+?]/y) !== undefined))
+      return (next) => next;
     const opening = this.#take(/\((?:\?(?:[:~]|<?[=!]|P?<\w+>))?/y);
     if (opening !== undefined) return this.#group(opening, depth);
     const escapes = this.#dialect !== 'posix';
@@ -133,7 +162,14 @@ export class Compiled {
     if (/^\\[1-9]$/.test(item)) return this.#reference(Number(item[1]));
     const anchor = (isPerl ? PERL_ANCHORS : GNU_ANCHORS)[item];
     if (anchor !== undefined) return this.#test('anchor', anchor);
-    return this.#test('character', item !== '.' ? characterSource(item) : isPerl && !this.#flags.includes('s') ? '[^\\n]' : '[^]');
+    return this.#test(
+      'character',
+      item !== '.'
+        ? characterSource(item)
+        : isPerl && !this.#flags.includes('s')
+          ? '[^\\n]'
+          : '[^]',
+    );
   }
 
   #reference(group: number): Part {
@@ -158,8 +194,15 @@ export class Compiled {
     if (this.#take(/\)/y) === undefined) throw new SyntaxError(opening);
     if (captures) return inRow([mark(slot), inner, mark(slot + 1)]);
     if (opening === '(?:') return inner;
-    if (opening === '(?~') return (next, backwards) => ({ type: 'except', inner: inner(END, backwards), next });
+    if (opening === '(?~')
+      return (next, backwards) => ({ type: 'except', inner: inner(END, backwards), next });
     const backwards = opening.includes('<');
-    return (next) => ({ type: 'look', inner: inner(END, backwards), backwards, wanted: opening.endsWith('='), next });
+    return (next) => ({
+      type: 'look',
+      inner: inner(END, backwards),
+      backwards,
+      wanted: opening.endsWith('='),
+      next,
+    });
   }
 }

@@ -84,7 +84,9 @@ export class Regex {
   /** The lengths of all beginnings of a text that match, ascending; of its ends, with the flag `<`. */
   lengths(text: string): readonly number[] {
     const origin = this.#backwards ? text.length : 0;
-    const ends = new Search(this.#compiled, text, origin, this.#backwards).ends(this.#compiled.first);
+    const ends = new Search(this.#compiled, text, origin, this.#backwards).ends(
+      this.#compiled.first,
+    );
     return Array.from(ends, (end) => Math.abs(end - origin)).sort((a, b) => a - b);
   }
 
@@ -129,7 +131,11 @@ export function tryRegex(source: string, dialect: Dialect, flags = ''): Regex | 
 /** @throws CommandError */
 export function regexOf(source: string, dialect: Dialect = 'posix', flags = ''): Regex {
   const regex = tryRegex(source, dialect, flags);
-  if (regex === undefined) throw new CommandError(`${source}: invalid regular expression, or one that is not supported here`, 2);
+  if (regex === undefined)
+    throw new CommandError(
+      `${source}: invalid regular expression, or one that is not supported here`,
+      2,
+    );
   return regex;
 }
 
@@ -144,5 +150,7 @@ export function extendedOf(basic: string): string {
     (token === '^' && !isFirst(i)) ||
     (token === '$' && !/^\\[)|]|^$/.test(tokens[i + 1] ?? '')) ||
     (token === '*' && (isFirst(i) || (tokens[i - 1] === '^' && isFirst(i - 1))));
-  return tokens.map((token, i) => (isItself(token, i) ? `\\${token}` : token.replace(/^\\(?=[(){}|+?])/, ''))).join('');
+  return tokens
+    .map((token, i) => (isItself(token, i) ? `\\${token}` : token.replace(/^\\(?=[(){}|+?])/, '')))
+    .join('');
 }

@@ -19,7 +19,8 @@ export type Marks = readonly (number | undefined)[];
 type Accept = (end: number, marks: Marks) => boolean;
 
 /** UTF-16 units of the character at a place. */
-export const widthAt = (text: string, at: number): number => ((text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1);
+export const widthAt = (text: string, at: number): number =>
+  (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
 
 /** Mutable; for one match. What failed from one beginning is not tried again from the next. */
 export class Search {
@@ -34,7 +35,13 @@ export class Search {
   /** With references: where each fork was passed last. */
   #lastPlaces: number[] = [];
 
-  constructor(compiled: Compiled, text: string, origin: number, backwards: boolean, work = { done: 0 }) {
+  constructor(
+    compiled: Compiled,
+    text: string,
+    origin: number,
+    backwards: boolean,
+    work = { done: 0 },
+  ) {
     this.#compiled = compiled;
     this.#text = text;
     this.#origin = origin;
@@ -44,7 +51,8 @@ export class Search {
 
   #spend(work: number): void {
     this.#work.done += work;
-    if (this.#work.done > WORK_MAX) throw new CommandError('this pattern could take forever on this text: use a simpler one', 2);
+    if (this.#work.done > WORK_MAX)
+      throw new CommandError('this pattern could take forever on this text: use a simpler one', 2);
   }
 
   #isFirstPass(fork: number, at: number, marks: Marks): boolean {
@@ -83,13 +91,19 @@ export class Search {
   }
 
   /** Where a reference to a group ends; undefined if the group's text does not stand there. */
-  #afterAgain({ slot, anyCase }: Extract<Step, { readonly type: 'again' }>, at: number, marks: Marks): number | undefined {
+  #afterAgain(
+    { slot, anyCase }: Extract<Step, { readonly type: 'again' }>,
+    at: number,
+    marks: Marks,
+  ): number | undefined {
     if (marks[slot + 1] === undefined) return undefined;
     const group = this.#text.slice(marks[slot], marks[slot + 1]);
     const end = this.#backwards ? at - group.length : at + group.length;
     const here = this.#text.substring(at, end);
     this.#spend(Math.ceil(group.length / COMPARED_PER_STEP));
-    return here === group || (anyCase && here.toLowerCase() === group.toLowerCase()) ? end : undefined;
+    return here === group || (anyCase && here.toLowerCase() === group.toLowerCase())
+      ? end
+      : undefined;
   }
 
   /** Every place at which a match from the origin ends. */

@@ -28,15 +28,19 @@ const ESCAPING_ITEM = new RegExp(`\\[:\\w+:\\]|${OCTAL.source}|${ESCAPE.source}|
 /** @param item a character, or an escape */
 export function characterSource(item: string): string {
   if (/^\\(?:[dDsSwWnrtfv]|[xucpP].+)$/.test(item)) return item;
-  const code = /^\\[0-7]/.test(item) ? Number.parseInt(item.slice(1), 8) : (item.replace(/^\\(?!$)/, '').codePointAt(0) ?? 0);
+  const code = /^\\[0-7]/.test(item)
+    ? Number.parseInt(item.slice(1), 8)
+    : (item.replace(/^\\(?!$)/, '').codePointAt(0) ?? 0);
   return `\\u{${code.toString(16)}}`;
 }
 
 /** @throws SyntaxError */
 export function setSource(set: string, escapes: boolean): string {
   const opening = set.startsWith('[^') ? '[^' : '[';
-  const items = set.slice(opening.length, -1).match(escapes ? ESCAPING_ITEM : /\[:\w+:\]|[^]/gu) ?? [];
-  const endsRange = (item: string | undefined): boolean => item !== undefined && !/^(?:\[:|\\[dsw])/i.test(item);
+  const items =
+    set.slice(opening.length, -1).match(escapes ? ESCAPING_ITEM : /\[:\w+:\]|[^]/gu) ?? [];
+  const endsRange = (item: string | undefined): boolean =>
+    item !== undefined && !/^(?:\[:|\\[dsw])/i.test(item);
   const sources = items.map((item, i) => {
     if (item === '-' && endsRange(items[i - 1]) && endsRange(items[i + 1])) return item;
     if (item === '\\b') return item; // a backspace

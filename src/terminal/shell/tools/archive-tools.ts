@@ -29,7 +29,9 @@ function unpacked(tool: string, name: string, data: Bytes): Bytes {
   const result = isGzip(data) ? unpack(data, UNPACKED_BYTES_MAX) : undefined;
   if (result?.type === 'ok') return result.bytes;
   if (result?.type === 'error' && result.problem.type === 'empty') return EMPTY_BYTES;
-  throw new CommandError(`${tool}: ${name}: ${result === undefined ? 'not in gzip format' : 'unexpected end of file'}`);
+  throw new CommandError(
+    `${tool}: ${name}: ${result === undefined ? 'not in gzip format' : 'unexpected end of file'}`,
+  );
 }
 
 /** `gzip`, `gunzip` and `zcat`: a file takes the place of the other, unless `-c` or `-k` says otherwise. */
@@ -41,7 +43,8 @@ const gzip: ShellCommand = function* (frame, args, tool) {
     'decompress=d stdout=c to-stdout=c keep=k test=t quiet=q force=f best=9 fast=1',
   );
   const isUnpacking = flags.has('t') || flags.has('d') || tool !== 'gzip';
-  const change = (name: string, data: Bytes): Bytes => (isUnpacking ? unpacked(tool, name, data) : packed(data));
+  const change = (name: string, data: Bytes): Bytes =>
+    isUnpacking ? unpacked(tool, name, data) : packed(data);
   if (rest.length === 0 || rest[0] === '-') {
     const data = change('stdin', yield* readAll(frame.streams.stdin));
     if (!flags.has('t')) yield* print(frame, data);
@@ -67,9 +70,11 @@ const gzip: ShellCommand = function* (frame, args, tool) {
       yield* print(frame, data);
       continue;
     }
-    if (isUnpacking && !name.endsWith('.gz')) throw new CommandError(`${tool}: ${name}: unknown suffix -- ignored`, 2);
+    if (isUnpacking && !name.endsWith('.gz'))
+      throw new CommandError(`${tool}: ${name}: unknown suffix -- ignored`, 2);
     const made = isUnpacking ? path.slice(0, -3) : `${path}.gz`;
-    if (!flags.has('f') && (yield* exists(frame, made))) throw new CommandError(`${tool}: ${made} already exists; not overwritten`, 2);
+    if (!flags.has('f') && (yield* exists(frame, made)))
+      throw new CommandError(`${tool}: ${made} already exists; not overwritten`, 2);
     yield* writeWhole(frame, tool, made, data);
     if (flags.has('v')) yield* printError(frame, `${name}: -- created ${made}\n`);
     yield* setTime(frame, made, yield* changedAt(frame, path));
@@ -87,7 +92,8 @@ interface Member {
 }
 
 /** Sums the bytes of a header, counting its checksum field as spaces. */
-const headerChecksum = (header: Bytes): number => header.reduce((sum, byte, i) => sum + (i >= 148 && i < 156 ? 0x20 : byte), 0);
+const headerChecksum = (header: Bytes): number =>
+  header.reduce((sum, byte, i) => sum + (i >= 148 && i < 156 ? 0x20 : byte), 0);
 
 /** One file of an archive, in the form of POSIX (ustar). */
 function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
@@ -95,7 +101,8 @@ function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
   const cut = full.length > 100 ? full.indexOf('/', full.length - 101) : -1;
   const header = new Uint8Array(BLOCK);
   const put = (at: number, text: string): void => header.set(bytesOfText(text), at);
-  const octal = (value: number, digits: number): string => `${value.toString(8).padStart(digits, '0')}\0`;
+  const octal = (value: number, digits: number): string =>
+    `${value.toString(8).padStart(digits, '0')}\0`;
   put(0, full.slice(cut + 1).slice(0, 100));
   put(100, octal(isFolder ? 0o755 : 0o644, 7));
   put(108, octal(1000, 7) + octal(1000, 7) + octal(data.length, 11) + octal(seconds, 11));
@@ -107,7 +114,8 @@ function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
   return concatBytes([header, data, new Uint8Array((BLOCK - (data.length % BLOCK)) % BLOCK)]);
 }
 
-const notAnArchive = (): CommandError => new CommandError('tar: This does not look like a tar archive', 2);
+const notAnArchive = (): CommandError =>
+  new CommandError('tar: This does not look like a tar archive', 2);
 
 function membersOf(archive: Bytes): readonly Member[] {
   if (archive.length % BLOCK !== 0) throw notAnArchive();
@@ -117,8 +125,13 @@ function membersOf(archive: Bytes): readonly Member[] {
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== 0;) {
     if (!text(at, 257, 6).startsWith('ustar')) throw notAnArchive();
     const size = parseInt(text(at, 124, 12), 8) || 0;
-    if (size < 0 || parseInt(text(at, 148, 8), 8) !== headerChecksum(archive.subarray(at, at + BLOCK))) throw notAnArchive();
-    if (at + BLOCK + size > archive.length) throw new CommandError('tar: Unexpected EOF in archive', 2);
+    if (
+      size < 0 ||
+      parseInt(text(at, 148, 8), 8) !== headerChecksum(archive.subarray(at, at + BLOCK))
+    )
+      throw notAnArchive();
+    if (at + BLOCK + size > archive.length)
+      throw new CommandError('tar: Unexpected EOF in archive', 2);
     const prefix = text(at, 345, 155);
     const type = text(at, 156, 1);
     const name = `${prefix === '' ? '' : `${prefix}/`}${text(at, 0, 100)}`;
@@ -135,12 +148,20 @@ function membersOf(archive: Bytes): readonly Member[] {
 }
 
 /** A file, or a folder with all that is in it. */
-function* gather<W>(frame: ExecContext<W>, folder: string, name: string, keepsRoot: boolean): Task<readonly Member[], W> {
+function* gather<W>(
+  frame: ExecContext<W>,
+  folder: string,
+  name: string,
+  keepsRoot: boolean,
+): Task<readonly Member[], W> {
   const path = resolvePath(name, folder);
   const answer = yield* ask(frame, { type: 'list', path });
   if (answer.type !== 'names') {
     const why = answer.type === 'error' ? sentence(answer.message) : 'cannot be read';
-    throw new CommandError(`tar: ${name}: Cannot stat: ${why}\ntar: Exiting with failure status due to previous errors`, 2);
+    throw new CommandError(
+      `tar: ${name}: Cannot stat: ${why}\ntar: Exiting with failure status due to previous errors`,
+      2,
+    );
   }
   const shown = name.replace(/^\/+/, keepsRoot ? '/' : '').replace(/(?<=^\/|[^/])\/+$/, '');
   if (!answer.folder) {
@@ -149,7 +170,14 @@ function* gather<W>(frame: ExecContext<W>, folder: string, name: string, keepsRo
   }
   const members: Member[] = [{ name: `${shown}/`, isFolder: true, data: EMPTY_BYTES }];
   for (const entry of answer.entries)
-    members.push(...(yield* gather(frame, folder, `${name.replace(/(?<!\/)\/+$/, '')}/${entry.name}`, keepsRoot)));
+    members.push(
+      ...(yield* gather(
+        frame,
+        folder,
+        `${name.replace(/(?<!\/)\/+$/, '')}/${entry.name}`,
+        keepsRoot,
+      )),
+    );
   return members;
 }
 
@@ -168,51 +196,79 @@ const tar: ShellCommand = function* (frame, args) {
     flags,
     all: each,
     rest,
-  } = readOptions('tar', [/^[A-Za-z]+$/.test(first) ? `-${first}` : first, ...others], 'cxtzvopjJkOPf:C:', LONG);
+  } = readOptions(
+    'tar',
+    [/^[A-Za-z]+$/.test(first) ? `-${first}` : first, ...others],
+    'cxtzvopjJkOPf:C:',
+    LONG,
+  );
   const folder = resolvePath(flags.get('C') ?? '.', frame.state.cwd);
   const file = flags.get('f') ?? '-';
   const isPlain = file === '-';
   const path = resolvePath(file, frame.state.cwd);
-  const list = (members: readonly Member[]): string => members.map(({ name }) => `${name}\n`).join('');
+  const list = (members: readonly Member[]): string =>
+    members.map(({ name }) => `${name}\n`).join('');
   if (flags.has('c')) {
-    if (rest.length === 0) throw new CommandError('tar: Cowardly refusing to create an empty archive', 2);
-    if (flags.has('j') || flags.has('J')) throw unsupported('tar', 'packing with -j or -J', 'use -z');
-    if (each('C').length > 1) throw unsupported('tar', 'a second -C', 'copy the files into one folder');
+    if (rest.length === 0)
+      throw new CommandError('tar: Cowardly refusing to create an empty archive', 2);
+    if (flags.has('j') || flags.has('J'))
+      throw unsupported('tar', 'packing with -j or -J', 'use -z');
+    if (each('C').length > 1)
+      throw unsupported('tar', 'a second -C', 'copy the files into one folder');
     const members: Member[] = [];
     for (const name of rest)
-      members.push(...(yield* gather(frame, folder, name, flags.has('P'))).filter((member) => !isExcluded(member, each('exclude'))));
+      members.push(
+        ...(yield* gather(frame, folder, name, flags.has('P'))).filter(
+          (member) => !isExcluded(member, each('exclude')),
+        ),
+      );
     const { host } = frame.state.shared;
     const seconds = Math.floor((host.epochMillis() + host.now() / 1000) / 1000);
-    const archive = concatBytes([...members.map((member) => memberBytes(member, seconds)), new Uint8Array(2 * BLOCK)]);
+    const archive = concatBytes([
+      ...members.map((member) => memberBytes(member, seconds)),
+      new Uint8Array(2 * BLOCK),
+    ]);
     const data = flags.has('z') ? packed(archive) : archive;
     if (flags.has('v')) yield* (isPlain ? printError : print)(frame, list(members));
     if (isPlain) yield* print(frame, data);
     else yield* writeWhole(frame, 'tar', path, data);
     if (flags.has('remove-files'))
       for (const { name } of members.toReversed())
-        yield* ask(frame, { type: 'remove', path: resolvePath(name, rest[0]?.startsWith('/') === true ? '/' : folder), recursive: false });
+        yield* ask(frame, {
+          type: 'remove',
+          path: resolvePath(name, rest[0]?.startsWith('/') === true ? '/' : folder),
+          recursive: false,
+        });
     return 0;
   }
-  if (!flags.has('x') && !flags.has('t')) throw new CommandError("tar: You must specify one of the '-ctx' options", 2);
+  if (!flags.has('x') && !flags.has('t'))
+    throw new CommandError("tar: You must specify one of the '-ctx' options", 2);
   const answer = isPlain
     ? ({ type: 'data', data: yield* readAll(frame.streams.stdin) } as const)
     : yield* ask(frame, { type: 'read', path });
   if (answer.type !== 'data') {
     // What a tutorial unpacks was never fetched; a backup that is checked has to be there.
-    if (flags.has('t')) throw new CommandError(`tar: ${file}: Cannot open: No such file or directory`, 2);
+    if (flags.has('t'))
+      throw new CommandError(`tar: ${file}: Cannot open: No such file or directory`, 2);
     yield* printError(frame, `tar: ${NOTHING_TO_UNPACK}\n`);
     return 0;
   }
-  const all = membersOf(isGzip(answer.data) ? unpacked('tar', file, answer.data) : answer.data).filter(
-    (member) => !isExcluded(member, each('exclude')),
-  );
+  const all = membersOf(
+    isGzip(answer.data) ? unpacked('tar', file, answer.data) : answer.data,
+  ).filter((member) => !isExcluded(member, each('exclude')));
   const members =
     rest.length === 0
       ? all
-      : all.filter(({ name }) => rest.some((one) => name === one || name.startsWith(`${one.replace(/(?<!\/)\/+$/, '')}/`)));
-  if (members.length === 0 && rest.length > 0) throw new CommandError(`tar: ${rest.join(' ')}: Not found in archive`, 2);
+      : all.filter(({ name }) =>
+          rest.some((one) => name === one || name.startsWith(`${one.replace(/(?<!\/)\/+$/, '')}/`)),
+        );
+  if (members.length === 0 && rest.length > 0)
+    throw new CommandError(`tar: ${rest.join(' ')}: Not found in archive`, 2);
   if (flags.has('t') || flags.has('v'))
-    yield* print(frame, flags.has('t') && flags.has('v') ? members.map(longLine).join('') : list(members));
+    yield* print(
+      frame,
+      flags.has('t') && flags.has('v') ? members.map(longLine).join('') : list(members),
+    );
   if (flags.has('O')) yield* print(frame, concatBytes(members.map(({ data }) => data)));
   if (flags.has('t') || flags.has('O')) return 0;
   const stripped = Number(flags.get('strip-components') ?? '0');
@@ -224,11 +280,21 @@ const tar: ShellCommand = function* (frame, args) {
       .join('/');
     if (place === '') continue;
     const target = resolvePath(flags.has('P') ? place : `./${place}`, folder);
-    if (flags.has('k') && !isFolder && (yield* exists(frame, target))) throw new CommandError(`tar: ${place}: Cannot open: File exists`, 2);
-    yield* ask(frame, { type: 'mkdir', path: isFolder ? target : resolvePath('..', target), parents: true });
+    if (flags.has('k') && !isFolder && (yield* exists(frame, target)))
+      throw new CommandError(`tar: ${place}: Cannot open: File exists`, 2);
+    yield* ask(frame, {
+      type: 'mkdir',
+      path: isFolder ? target : resolvePath('..', target),
+      parents: true,
+    });
     if (!isFolder) yield* writeWhole(frame, 'tar', target, data);
   }
   return 0;
 };
 
-export const ARCHIVE_TOOLS: Readonly<Record<string, ShellCommand>> = { tar, gzip, gunzip: gzip, zcat: gzip };
+export const ARCHIVE_TOOLS: Readonly<Record<string, ShellCommand>> = {
+  tar,
+  gzip,
+  gunzip: gzip,
+  zcat: gzip,
+};

@@ -17,7 +17,9 @@ const SEQUENCE_PIECE = 1000;
 
 const seq: ShellCommand = function* (frame, args) {
   // The options end at the first number, which may be negative.
-  const end = args.findIndex((arg, i) => /^-?[\d.]/.test(arg) && !/^-w?[sf]$/.test(args[i - 1] ?? ''));
+  const end = args.findIndex(
+    (arg, i) => /^-?[\d.]/.test(arg) && !/^-w?[sf]$/.test(args[i - 1] ?? ''),
+  );
   const { flags, rest: words } = readOptions(
     'seq',
     end < 0 ? args : args.toSpliced(end, 0, '--'),
@@ -33,17 +35,25 @@ const seq: ShellCommand = function* (frame, args) {
         : `seq: invalid floating point argument: '${words.find((w) => !Number.isFinite(Number(w))) ?? words[3] ?? ''}'`,
     );
   const [first = 1, step = 1, last = 1] =
-    numbers.length === 1 ? [1, 1, numbers[0]] : numbers.length === 2 ? [numbers[0], 1, numbers[1]] : numbers;
+    numbers.length === 1
+      ? [1, 1, numbers[0]]
+      : numbers.length === 2
+        ? [numbers[0], 1, numbers[1]]
+        : numbers;
   if (step === 0) throw new CommandError("seq: invalid Zero increment value: '0'");
   const count = Math.floor((last - first) / step + 1e-9) + 1;
   if (count > SEQUENCE_MAX) throw new CommandError(`seq: at most ${SEQUENCE_MAX} numbers here`);
   const digits = Math.max(0, ...words.slice(0, -1).map((w) => (w.split('.')[1] ?? '').length));
   const text = (i: number): string =>
-    form === undefined ? (first + i * step).toFixed(digits) : textOfBytes(format(form, [String(first + i * step)]));
+    form === undefined
+      ? (first + i * step).toFixed(digits)
+      : textOfBytes(format(form, [String(first + i * step)]));
   const longest = width && count > 0 ? Math.max(text(0).length, text(count - 1).length) : 0;
   for (let from = 0; from < count; from += SEQUENCE_PIECE) {
     const until = Math.min(count, from + SEQUENCE_PIECE);
-    const texts = Array.from({ length: until - from }, (_, i) => text(from + i).padStart(longest, '0'));
+    const texts = Array.from({ length: until - from }, (_, i) =>
+      text(from + i).padStart(longest, '0'),
+    );
     yield* print(frame, texts.join(separator) + (until < count ? separator : '\n'));
   }
   return 0;

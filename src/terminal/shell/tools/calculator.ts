@@ -36,8 +36,13 @@ class Bc {
   #depth = 0;
 
   constructor(text: string, scale: number) {
-    const plain = text.replace(/\/\*[\s\S]*?(?:\*\/|$)/g, (comment) => (comment.endsWith('*/') ? ' ' : comment)).replace(/#.*/g, '');
-    this.#tokens = plain.match(/"[^"]*"|[0-9A-F]+\.?[0-9A-F]*|\.[0-9A-F]+|[a-z_]\w*|[<>=!]=|&&|\|\||[-+*/%^]=|\n|[^\s]/g) ?? [];
+    const plain = text
+      .replace(/\/\*[\s\S]*?(?:\*\/|$)/g, (comment) => (comment.endsWith('*/') ? ' ' : comment))
+      .replace(/#.*/g, '');
+    this.#tokens =
+      plain.match(
+        /"[^"]*"|[0-9A-F]+\.?[0-9A-F]*|\.[0-9A-F]+|[a-z_]\w*|[<>=!]=|&&|\|\||[-+*/%^]=|\n|[^\s]/g,
+      ) ?? [];
     this.#variables.set('scale', { units: BigInt(scale), scale: 0 });
   }
 
@@ -62,8 +67,10 @@ class Bc {
         yield token.slice(1, -1);
         continue;
       }
-      if (/^(if|while|for|define|print|read)$/.test(token)) throw new BcProblem(`${token} is not supported here`);
-      const isSilent = /^[a-z_]/.test(token) && /^[-+*/%^]?=$/.test(this.#tokens[this.#at + 1] ?? '');
+      if (/^(if|while|for|define|print|read)$/.test(token))
+        throw new BcProblem(`${token} is not supported here`);
+      const isSilent =
+        /^[a-z_]/.test(token) && /^[-+*/%^]?=$/.test(this.#tokens[this.#at + 1] ?? '');
       const value = this.#value();
       const next = this.#tokens[this.#at];
       if (next !== undefined && next !== '\n' && next !== ';') throw new BcProblem('syntax error');
@@ -73,10 +80,12 @@ class Bc {
 
   #text({ units, scale }: Decimal): string {
     const base = this.#number('obase');
-    if (base !== 10 && base >= 2 && base <= 16) return (units / 10n ** BigInt(scale)).toString(base).toUpperCase();
+    if (base !== 10 && base >= 2 && base <= 16)
+      return (units / 10n ** BigInt(scale)).toString(base).toUpperCase();
     const digits = (units < 0n ? -units : units).toString().padStart(scale, '0');
     const front = digits.slice(0, digits.length - scale).replace(/^0+(?=\d)/, '');
-    const text = scale === 0 ? front : `${front === '0' ? '' : front}.${digits.slice(digits.length - scale)}`;
+    const text =
+      scale === 0 ? front : `${front === '0' ? '' : front}.${digits.slice(digits.length - scale)}`;
     return units === 0n ? '0' : (units < 0n ? '-' : '') + text;
   }
 
@@ -88,8 +97,15 @@ class Bc {
       this.#at += 2;
       const given = this.#value();
       const value =
-        operator === '=' ? given : this.#combined(operator[0] ?? '', this.#variables.get(name) ?? { units: 0n, scale: 0 }, given);
-      if (name === 'scale' && (whole(value) < 0 || whole(value) > SCALE_MAX)) throw new BcProblem(`scale goes to ${SCALE_MAX} here`);
+        operator === '='
+          ? given
+          : this.#combined(
+              operator[0] ?? '',
+              this.#variables.get(name) ?? { units: 0n, scale: 0 },
+              given,
+            );
+      if (name === 'scale' && (whole(value) < 0 || whole(value) > SCALE_MAX))
+        throw new BcProblem(`scale goes to ${SCALE_MAX} here`);
       this.#variables.set(name, value);
       return value;
     } finally {
@@ -99,12 +115,23 @@ class Bc {
 
   #compared(): Decimal {
     let left = this.#sum();
-    for (let token = this.#tokens[this.#at] ?? ''; /^([<>]=?|[=!]=)$/.test(token); token = this.#tokens[this.#at] ?? '') {
+    for (
+      let token = this.#tokens[this.#at] ?? '';
+      /^([<>]=?|[=!]=)$/.test(token);
+      token = this.#tokens[this.#at] ?? ''
+    ) {
       this.#at++;
       const right = this.#sum();
       const scale = Math.max(left.scale, right.scale);
       const [a, b] = [scaled(left, scale), scaled(right, scale)];
-      const holds = { '<': a < b, '<=': a <= b, '>': a > b, '>=': a >= b, '==': a === b, '!=': a !== b }[token];
+      const holds = {
+        '<': a < b,
+        '<=': a <= b,
+        '>': a > b,
+        '>=': a >= b,
+        '==': a === b,
+        '!=': a !== b,
+      }[token];
       left = { units: holds === true ? 1n : 0n, scale: 0 };
     }
     return left;
@@ -112,7 +139,11 @@ class Bc {
 
   #sum(): Decimal {
     let left = this.#product();
-    for (let token = this.#tokens[this.#at]; token === '+' || token === '-'; token = this.#tokens[this.#at]) {
+    for (
+      let token = this.#tokens[this.#at];
+      token === '+' || token === '-';
+      token = this.#tokens[this.#at]
+    ) {
       this.#at++;
       left = this.#combined(token, left, this.#product());
     }
@@ -121,7 +152,11 @@ class Bc {
 
   #product(): Decimal {
     let left = this.#power();
-    for (let token = this.#tokens[this.#at]; token === '*' || token === '/' || token === '%'; token = this.#tokens[this.#at]) {
+    for (
+      let token = this.#tokens[this.#at];
+      token === '*' || token === '/' || token === '%';
+      token = this.#tokens[this.#at]
+    ) {
       this.#at++;
       left = this.#combined(token, left, this.#power());
     }
@@ -143,7 +178,10 @@ class Bc {
         return { units: scaled(a, most) - scaled(b, most), scale: most };
       case '*': {
         const scale = Math.min(a.scale + b.scale, Math.max(setting, most));
-        return { units: scaled({ units: a.units * b.units, scale: a.scale + b.scale }, scale), scale };
+        return {
+          units: scaled({ units: a.units * b.units, scale: a.scale + b.scale }, scale),
+          scale,
+        };
       }
       case '/':
         if (b.units === 0n) throw new BcProblem('Divide by zero');
@@ -152,10 +190,19 @@ class Bc {
         return this.#combined('-', a, this.#exact(this.#combined('/', a, b), b));
       default: {
         const times = whole(b);
-        if (Math.abs(times) * String(a.units).length > POWER_MAX) throw new BcProblem('this power is too large here');
-        if (times < 0) return this.#combined('/', { units: 1n, scale: 0 }, this.#combined('^', a, { units: BigInt(-times), scale: 0 }));
+        if (Math.abs(times) * String(a.units).length > POWER_MAX)
+          throw new BcProblem('this power is too large here');
+        if (times < 0)
+          return this.#combined(
+            '/',
+            { units: 1n, scale: 0 },
+            this.#combined('^', a, { units: BigInt(-times), scale: 0 }),
+          );
         const scale = Math.min(a.scale * times, Math.max(setting, a.scale));
-        return { units: scaled({ units: a.units ** BigInt(times), scale: a.scale * times }, scale), scale };
+        return {
+          units: scaled({ units: a.units ** BigInt(times), scale: a.scale * times }, scale),
+          scale,
+        };
       }
     }
   }
@@ -181,8 +228,10 @@ class Bc {
     if (!this.#take('(')) return this.#variables.get(token) ?? { units: 0n, scale: 0 };
     const argument = this.#value();
     if (!this.#take(')')) throw new BcProblem('syntax error');
-    if (token === 'length') return { units: BigInt(String(argument.units).replace('-', '').length), scale: 0 };
-    if (token !== 'sqrt' || argument.units < 0n) throw new BcProblem(`${token}() is not supported here`);
+    if (token === 'length')
+      return { units: BigInt(String(argument.units).replace('-', '').length), scale: 0 };
+    if (token !== 'sqrt' || argument.units < 0n)
+      throw new BcProblem(`${token}() is not supported here`);
     const scale = Math.max(this.#number('scale'), argument.scale);
     return { units: rootOf(scaled(argument, 2 * scale)), scale };
   }
@@ -190,8 +239,15 @@ class Bc {
   #literal(token: string): Decimal {
     const base = this.#number('ibase');
     const [front = '', back = ''] = token.split('.');
-    if (base === 10) return { units: BigInt((front + back).replace(/[A-F]/g, '9') || '0'), scale: back.length };
-    return { units: Array.from(front).reduce((sum, digit) => sum * BigInt(base) + BigInt(Number.parseInt(digit, 16)), 0n), scale: 0 };
+    if (base === 10)
+      return { units: BigInt((front + back).replace(/[A-F]/g, '9') || '0'), scale: back.length };
+    return {
+      units: Array.from(front).reduce(
+        (sum, digit) => sum * BigInt(base) + BigInt(Number.parseInt(digit, 16)),
+        0n,
+      ),
+      scale: 0,
+    };
   }
 }
 
@@ -199,7 +255,8 @@ class Bc {
 function rootOf(value: bigint): bigint {
   if (value < 2n) return value;
   let root = 1n << BigInt((value.toString(2).length + 1) >> 1);
-  for (let next = (root + value / root) >> 1n; next < root; next = (root + value / root) >> 1n) root = next;
+  for (let next = (root + value / root) >> 1n; next < root; next = (root + value / root) >> 1n)
+    root = next;
   return root;
 }
 
@@ -218,7 +275,14 @@ const bc: ShellCommand = function* (frame, args) {
   return missing > 0 ? 1 : 0;
 };
 
-const LEVELS: readonly (readonly string[])[] = [['|'], ['&'], ['=', '==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%'], [':']];
+const LEVELS: readonly (readonly string[])[] = [
+  ['|'],
+  ['&'],
+  ['=', '==', '!=', '<', '<=', '>', '>='],
+  ['+', '-'],
+  ['*', '/', '%'],
+  [':'],
+];
 const wrong = (text: string): CommandError => new CommandError(`expr: ${text}`, 2);
 const isWhole = (text: string): boolean => /^-?\d+$/.test(text);
 
@@ -234,7 +298,8 @@ class Expr {
   result(): string {
     if (this.#words.length === 0) throw wrong('missing operand');
     const value = this.#level(0);
-    if (this.#at < this.#words.length) throw wrong(`syntax error: unexpected argument '${this.#words[this.#at] ?? ''}'`);
+    if (this.#at < this.#words.length)
+      throw wrong(`syntax error: unexpected argument '${this.#words[this.#at] ?? ''}'`);
     return value;
   }
 
@@ -242,7 +307,11 @@ class Expr {
     const operators = LEVELS[level];
     if (operators === undefined) return this.#primary();
     let left = this.#level(level + 1);
-    for (let word = this.#words[this.#at]; word !== undefined && operators.includes(word); word = this.#words[this.#at]) {
+    for (
+      let word = this.#words[this.#at];
+      word !== undefined && operators.includes(word);
+      word = this.#words[this.#at]
+    ) {
       this.#at++;
       left = combined(word, left, this.#level(level + 1));
     }
@@ -251,7 +320,8 @@ class Expr {
 
   #primary(): string {
     const word = this.#words[this.#at++];
-    if (word === undefined) throw wrong(`syntax error: missing argument after '${this.#words.at(-1) ?? ''}'`);
+    if (word === undefined)
+      throw wrong(`syntax error: missing argument after '${this.#words.at(-1) ?? ''}'`);
     const next = this.#words[this.#at];
     if (word === '(') {
       const value = this.#level(0);
@@ -266,7 +336,11 @@ class Expr {
       return String(Array.from(text).findIndex((ch) => set.includes(ch)) + 1);
     }
     if (word === 'substr') {
-      const [text, from, length] = [this.#primary(), Number(this.#primary()), Number(this.#primary())];
+      const [text, from, length] = [
+        this.#primary(),
+        Number(this.#primary()),
+        Number(this.#primary()),
+      ];
       return text.slice(from - 1, from - 1 + length);
     }
     return word;
@@ -285,9 +359,20 @@ function combined(operator: string, a: string, b: string): string {
     if (!isWhole(a) || !isWhole(b)) throw wrong('non-integer argument');
     const [x, y] = [BigInt(a), BigInt(b)];
     if (y === 0n && (operator === '/' || operator === '%')) throw wrong('division by zero');
-    return String(operator === '+' ? x + y : operator === '-' ? x - y : operator === '*' ? x * y : operator === '/' ? x / y : x % y);
+    return String(
+      operator === '+'
+        ? x + y
+        : operator === '-'
+          ? x - y
+          : operator === '*'
+            ? x * y
+            : operator === '/'
+              ? x / y
+              : x % y,
+    );
   }
-  const order = isWhole(a) && isWhole(b) ? Number(BigInt(a) - BigInt(b)) : a < b ? -1 : a > b ? 1 : 0;
+  const order =
+    isWhole(a) && isWhole(b) ? Number(BigInt(a) - BigInt(b)) : a < b ? -1 : a > b ? 1 : 0;
   const holds = {
     '=': order === 0,
     '==': order === 0,

@@ -18,39 +18,79 @@ interface TwoFiles {
 }
 
 /** The lines of two files; undefined if one cannot be read, which is said. */
-function* readBoth<W>(frame: ExecContext<W>, tool: string, rest: readonly string[], linesIn = linesOf): Task<TwoFiles | undefined, W> {
+function* readBoth<W>(
+  frame: ExecContext<W>,
+  tool: string,
+  rest: readonly string[],
+  linesIn = linesOf,
+): Task<TwoFiles | undefined, W> {
   const [left, right, ...more] = rest;
-  if (left === undefined || right === undefined || more.length > 0) throw new CommandError(`${tool}: two files are needed`, 2);
+  if (left === undefined || right === undefined || more.length > 0)
+    throw new CommandError(`${tool}: two files are needed`, 2);
   const { inputs, missing } = yield* openInputs(frame, tool, [left, right]);
   const [a, b] = inputs;
   if (missing > 0 || a === undefined || b === undefined) return undefined;
-  return { names: [left, right], lines: [linesIn(textOfBytes(yield* readAll(a.pipe))), linesIn(textOfBytes(yield* readAll(b.pipe)))] };
+  return {
+    names: [left, right],
+    lines: [
+      linesIn(textOfBytes(yield* readAll(a.pipe))),
+      linesIn(textOfBytes(yield* readAll(b.pipe))),
+    ],
+  };
 }
 
 const NO_NEWLINE = '\n\\ No newline at end of file';
 
 const markedLines = (text: string): readonly string[] =>
-  linesOf(text).map((line, i, all) => (i === all.length - 1 && !text.endsWith('\n') ? line + NO_NEWLINE : line));
+  linesOf(text).map((line, i, all) =>
+    i === all.length - 1 && !text.endsWith('\n') ? line + NO_NEWLINE : line,
+  );
 
 /** `diff`: what differs; `-u` with the lines around it, `-q` only whether. */
 const diff: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('diff', args, 'qsbwBiruNaU:', 'brief=q ignore-all-space=w color unified=u recursive=r');
+  const { flags, rest } = readOptions(
+    'diff',
+    args,
+    'qsbwBiruNaU:',
+    'brief=q ignore-all-space=w color unified=u recursive=r',
+  );
   const names: string[] = [];
   for (const name of rest)
-    names.push(flags.has('N') && !/^(?:-$|\/dev\/)/.test(name) && !(yield* exists(frame, name)) ? '/dev/null' : name);
-  const both = yield* readBoth(frame, 'diff', names, flags.has('w') || flags.has('b') ? linesOf : markedLines);
+    names.push(
+      flags.has('N') && !/^(?:-$|\/dev\/)/.test(name) && !(yield* exists(frame, name))
+        ? '/dev/null'
+        : name,
+    );
+  const both = yield* readBoth(
+    frame,
+    'diff',
+    names,
+    flags.has('w') || flags.has('b') ? linesOf : markedLines,
+  );
   if (both === undefined) return 2;
   const plain = (line: string): string => {
-    const text = flags.has('w') ? line.replace(/\s+/g, '') : flags.has('b') ? line.replace(/\s+/g, ' ').trimEnd() : line;
+    const text = flags.has('w')
+      ? line.replace(/\s+/g, '')
+      : flags.has('b')
+        ? line.replace(/\s+/g, ' ').trimEnd()
+        : line;
     return flags.has('i') ? text.toLowerCase() : text;
   };
-  const changes = diffArrays([...both.lines[0]], [...both.lines[1]], { comparator: (a, b) => plain(a) === plain(b) });
-  if (!changes.some(({ added, removed, value }) => (added || removed) && !(flags.has('B') && value.join('') === ''))) {
+  const changes = diffArrays([...both.lines[0]], [...both.lines[1]], {
+    comparator: (a, b) => plain(a) === plain(b),
+  });
+  if (
+    !changes.some(
+      ({ added, removed, value }) =>
+        (added || removed) && !(flags.has('B') && value.join('') === ''),
+    )
+  ) {
     if (flags.has('s')) yield* print(frame, `Files ${rest.join(' and ')} are identical\n`);
     return 0;
   }
   if (flags.has('q')) yield* print(frame, `Files ${rest.join(' and ')} differ\n`);
-  else if (flags.has('u') || flags.has('U')) yield* print(frame, unified(frame, both, Number(flags.get('U') ?? 3)));
+  else if (flags.has('u') || flags.has('U'))
+    yield* print(frame, unified(frame, both, Number(flags.get('U') ?? 3)));
   else yield* print(frame, normal(changes));
   return 1;
 };
@@ -61,7 +101,8 @@ type Changes = ReturnType<typeof diffArrays<string>>;
 function normal(changes: Changes): string {
   let out = '';
   let [left, right] = [0, 0];
-  const range = (from: number, count: number): string => (count < 2 ? String(from + count) : `${from + 1},${from + count}`);
+  const range = (from: number, count: number): string =>
+    count < 2 ? String(from + count) : `${from + 1},${from + count}`;
   for (let i = 0; i < changes.length; i++) {
     const change = changes[i];
     if (change === undefined) continue;
@@ -77,7 +118,10 @@ function normal(changes: Changes): string {
     if (isPair) i++;
     const kind = gone.length === 0 ? 'a' : come.length === 0 ? 'd' : 'c';
     const between = kind === 'c' ? '---\n' : '';
-    const [old, fresh] = [gone.map((line) => `< ${line}\n`).join(''), come.map((line) => `> ${line}\n`).join('')];
+    const [old, fresh] = [
+      gone.map((line) => `< ${line}\n`).join(''),
+      come.map((line) => `> ${line}\n`).join(''),
+    ];
     out += `${range(left, gone.length)}${kind}${range(right, come.length)}\n${old}${between}${fresh}`;
     left += gone.length;
     right += come.length;
@@ -87,10 +131,17 @@ function normal(changes: Changes): string {
 
 function unified<W>(frame: ExecContext<W>, { names, lines }: TwoFiles, context: number): string {
   const { host } = frame.state.shared;
-  const time = formatDate(host.epochMillis() + Math.floor(host.now() / 1000), host.now(), '%F %T.%N +0000');
-  const [a, b] = lines.map((list) => list.map((line) => `${line}\n`.replace(`${NO_NEWLINE}\n`, '')).join(''));
+  const time = formatDate(
+    host.epochMillis() + Math.floor(host.now() / 1000),
+    host.now(),
+    '%F %T.%N +0000',
+  );
+  const [a, b] = lines.map((list) =>
+    list.map((line) => `${line}\n`.replace(`${NO_NEWLINE}\n`, '')).join(''),
+  );
   const { hunks } = structuredPatch(names[0], names[1], a ?? '', b ?? '', '', '', { context });
-  const range = (from: number, count: number): string => (count === 1 ? String(from) : `${from},${count}`);
+  const range = (from: number, count: number): string =>
+    count === 1 ? String(from) : `${from},${count}`;
   const text = hunks.map(
     ({ oldStart, oldLines, newStart, newLines, lines: shown }) =>
       `@@ -${range(oldStart, oldLines)} +${range(newStart, newLines)} @@\n${shown.map((line) => `${line}\n`).join('')}`,
@@ -104,7 +155,8 @@ const comm: ShellCommand = function* (frame, args) {
   const both = yield* readBoth(frame, 'comm', rest);
   if (both === undefined) return 1;
   const [left, right] = both.lines;
-  const indent = (column: '1' | '2' | '3'): string => '\t'.repeat(['1', '2'].filter((one) => one < column && !flags.has(one)).length);
+  const indent = (column: '1' | '2' | '3'): string =>
+    '\t'.repeat(['1', '2'].filter((one) => one < column && !flags.has(one)).length);
   let out = '';
   const say = (column: '1' | '2' | '3', line: string): void => {
     if (!flags.has(column)) out += `${indent(column)}${line}\n`;
@@ -136,8 +188,12 @@ const join: ShellCommand = function* (frame, args) {
   const [left = [], right = []] = both.lines.map((lines, side) =>
     lines
       .map((line) => {
-        const fields = separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
-        const [key = ''] = fields.splice(Number(flags.get(String(side + 1)) ?? flags.get('j') ?? 1) - 1, 1);
+        const fields =
+          separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
+        const [key = ''] = fields.splice(
+          Number(flags.get(String(side + 1)) ?? flags.get('j') ?? 1) - 1,
+          1,
+        );
         return { key, fields };
       })
       .toReversed(),
@@ -149,7 +205,8 @@ const join: ShellCommand = function* (frame, args) {
     const [ours = [], theirs = []] = [left, right].map((rows) =>
       rows.splice(rows.findLastIndex((row) => row.key !== key) + 1).toReversed(),
     );
-    if (!flags.has('v')) for (const a of ours) for (const b of theirs) yield* say([key, ...a.fields, ...b.fields]);
+    if (!flags.has('v'))
+      for (const a of ours) for (const b of theirs) yield* say([key, ...a.fields, ...b.fields]);
     if (unpaired.has(theirs.length === 0 ? '1' : ours.length === 0 ? '2' : ''))
       for (const { fields } of [...ours, ...theirs]) yield* say([key, ...fields]);
   }
@@ -173,7 +230,11 @@ const cmp: ShellCommand = function* (frame, args) {
   const line = a.subarray(0, at).reduce((lines, byte) => lines + (byte === 10 ? 1 : 0), 1);
   if (flags.has('s')) return 1;
   if (at < shorter) yield* print(frame, `${left} ${right} differ: byte ${at + 1}, line ${line}\n`);
-  else yield* printError(frame, `cmp: EOF on ${a.length < b.length ? left : right} after byte ${at}, in line ${line}\n`);
+  else
+    yield* printError(
+      frame,
+      `cmp: EOF on ${a.length < b.length ? left : right} after byte ${at}, in line ${line}\n`,
+    );
   return 1;
 };
 

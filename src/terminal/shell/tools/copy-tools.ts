@@ -30,8 +30,10 @@ const BYTES_MAX = 16 * 1024 * 1024;
 function sizeOf(name: string, text: string): number {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]*)$/.exec(text) ?? [];
   const factor = UNITS[unit];
-  if (digits === undefined || factor === undefined) throw new CommandError(`dd: invalid number: '${text}'`);
-  if (name === 'bs' && Number(digits) * factor > BYTES_MAX) throw new CommandError(`dd: a block has at most ${BYTES_MAX} bytes here`);
+  if (digits === undefined || factor === undefined)
+    throw new CommandError(`dd: invalid number: '${text}'`);
+  if (name === 'bs' && Number(digits) * factor > BYTES_MAX)
+    throw new CommandError(`dd: a block has at most ${BYTES_MAX} bytes here`);
   return Number(digits) * factor;
 }
 
@@ -41,14 +43,26 @@ function roundSizes(bytes: number): string {
     const [value, unit] = bytes < base ** 2 ? [bytes / base, small] : [bytes / base ** 2, large];
     return value < 1 ? [] : [`${value.toFixed(value < 10 ? 1 : 0)} ${unit}`];
   };
-  return bytes < 1000 ? '' : ` (${[...inUnit(1000, 'kB', 'MB'), ...inUnit(1024, 'KiB', 'MiB')].join(', ')})`;
+  return bytes < 1000
+    ? ''
+    : ` (${[...inUnit(1000, 'kB', 'MB'), ...inUnit(1024, 'KiB', 'MiB')].join(', ')})`;
 }
 
 /** @param keeps what lies behind the new bytes stays */
-function* writeAt<W>(frame: ExecContext<W>, name: string, at: number, data: Bytes, keeps: boolean): Task<void, W> {
+function* writeAt<W>(
+  frame: ExecContext<W>,
+  name: string,
+  at: number,
+  data: Bytes,
+  keeps: boolean,
+): Task<void, W> {
   if (at > BYTES_MAX) throw new CommandError(`dd: ${name}: No space left on device`);
-  const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
-  const old = answer.type === 'data' ? answer.data.subarray(0, keeps ? undefined : at) : EMPTY_BYTES;
+  const answer = yield* frame.state.shared.host.file({
+    type: 'read',
+    path: resolvePath(name, frame.state.cwd),
+  });
+  const old =
+    answer.type === 'data' ? answer.data.subarray(0, keeps ? undefined : at) : EMPTY_BYTES;
   const whole = new Uint8Array(Math.max(old.length, at + data.length));
   whole.set(old);
   whole.set(data, at);
@@ -56,8 +70,12 @@ function* writeAt<W>(frame: ExecContext<W>, name: string, at: number, data: Byte
 }
 
 const dd: ShellCommand = function* (frame, args) {
-  const given = new Map(args.map((arg) => arg.split(/=(.*)/s)).map(([name = '', value = '']) => [name, value]));
-  const strange = Array.from(given.keys()).find((name) => !/^(if|of|bs|ibs|obs|count|skip|seek|conv|status|iflag|oflag)$/.test(name));
+  const given = new Map(
+    args.map((arg) => arg.split(/=(.*)/s)).map(([name = '', value = '']) => [name, value]),
+  );
+  const strange = Array.from(given.keys()).find(
+    (name) => !/^(if|of|bs|ibs|obs|count|skip|seek|conv|status|iflag|oflag)$/.test(name),
+  );
   if (strange !== undefined) throw new CommandError(`dd: unrecognized operand '${strange}'`);
   const ways = ['conv', 'iflag', 'oflag'].flatMap(
     (name) =>
@@ -66,9 +84,13 @@ const dd: ShellCommand = function* (frame, args) {
         ?.split(',')
         .map((way) => `${name}=${way}`) ?? [],
   );
-  const lacking = ways.find((way) => !/=(?:notrunc|fsync|fdatasync|noerror|direct|dsync|fullblock|nocache)$|flag=sync/.test(way));
+  const lacking = ways.find(
+    (way) =>
+      !/=(?:notrunc|fsync|fdatasync|noerror|direct|dsync|fullblock|nocache)$|flag=sync/.test(way),
+  );
   if (lacking !== undefined) throw unsupported('dd', lacking, 'use tr, head -c or >>');
-  const size = (name: string, fallback: number): number => (given.has(name) ? sizeOf(name, given.get(name) ?? '') : fallback);
+  const size = (name: string, fallback: number): number =>
+    given.has(name) ? sizeOf(name, given.get(name) ?? '') : fallback;
   const block = size('bs', size('ibs', 512));
   const source = given.get('if');
   const { inputs, missing } = yield* openInputs(frame, 'dd', source === undefined ? [] : [source]);
@@ -77,8 +99,12 @@ const dd: ShellCommand = function* (frame, args) {
   const target = given.get('of');
   let sink: Sink = frame.streams.stdout;
   const keeps = ways.includes('conv=notrunc');
-  const patch = target !== undefined && !target.startsWith('/dev/') && (keeps || given.has('seek')) ? new Pipe() : undefined;
-  if (patch !== undefined) sink = { type: 'direct', terminal: false, write: (data) => patch.write(data) };
+  const patch =
+    target !== undefined && !target.startsWith('/dev/') && (keeps || given.has('seek'))
+      ? new Pipe()
+      : undefined;
+  if (patch !== undefined)
+    sink = { type: 'direct', terminal: false, write: (data) => patch.write(data) };
   else if (target !== undefined) sink = yield* openSink(target, false, frame);
   const out = { ...frame, streams: { ...frame.streams, stdout: sink } };
   const skipped = size('skip', 0) * block;
@@ -92,12 +118,16 @@ const dd: ShellCommand = function* (frame, args) {
     yield* print(out, data.subarray(Math.max(0, skipped - seen), rest));
     seen += Math.min(data.length, rest);
   }
-  if (patch !== undefined) yield* writeAt(frame, target ?? '', size('seek', 0) * size('obs', block), patch.take(), keeps);
+  if (patch !== undefined)
+    yield* writeAt(frame, target ?? '', size('seek', 0) * size('obs', block), patch.take(), keeps);
   const bytes = Math.max(0, seen - skipped);
   const records = `${Math.floor(bytes / block)}+${bytes % block > 0 ? 1 : 0}`;
   const copied =
-    given.get('status') === 'noxfer' ? '' : `${bytes} bytes${roundSizes(bytes)} copied, 0.001 s, ${(bytes / 1000).toFixed(1)} MB/s\n`;
-  if (given.get('status') !== 'none') yield* printError(frame, `${records} records in\n${records} records out\n${copied}`);
+    given.get('status') === 'noxfer'
+      ? ''
+      : `${bytes} bytes${roundSizes(bytes)} copied, 0.001 s, ${(bytes / 1000).toFixed(1)} MB/s\n`;
+  if (given.get('status') !== 'none')
+    yield* printError(frame, `${records} records in\n${records} records out\n${copied}`);
   return 0;
 };
 
@@ -106,15 +136,25 @@ const dd: ShellCommand = function* (frame, args) {
  */
 const paste: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('paste', args, 'sd:', 'serial=s delimiters=d');
-  const marks = Array.from((flags.get('d') ?? '\t').replaceAll('\\n', '\n').replaceAll('\\t', '\t').replaceAll('\\0', '\0'));
+  const marks = Array.from(
+    (flags.get('d') ?? '\t')
+      .replaceAll('\\n', '\n')
+      .replaceAll('\\t', '\t')
+      .replaceAll('\\0', '\0'),
+  );
   const mark = (i: number): string => (marks[i % marks.length] ?? '').replace('\0', '');
-  const joined = (pieces: readonly string[]): string => `${pieces.map((piece, i) => (i === 0 ? piece : mark(i - 1) + piece)).join('')}\n`;
+  const joined = (pieces: readonly string[]): string =>
+    `${pieces.map((piece, i) => (i === 0 ? piece : mark(i - 1) + piece)).join('')}\n`;
   const { inputs, missing } = yield* openInputs(frame, 'paste', rest);
   const columns: (readonly string[])[] = [];
   const typed = inputs.filter(({ name }) => name === '-');
   const lines = typed.length === 0 ? [] : yield* readLines(typed.slice(0, 1));
   for (const input of inputs)
-    columns.push(input.name === '-' ? lines.filter((_, i) => i % typed.length === typed.indexOf(input)) : yield* readLines([input]));
+    columns.push(
+      input.name === '-'
+        ? lines.filter((_, i) => i % typed.length === typed.indexOf(input))
+        : yield* readLines([input]),
+    );
   if (flags.has('s')) for (const column of columns) yield* print(frame, joined(column));
   else
     for (let row = 0; row < Math.max(0, ...columns.map((c) => c.length)); row++)

@@ -13,12 +13,17 @@ const BLOCK_BYTES = 4096;
 const DISK_BYTES = 100 * 1024 ** 3;
 
 const roomOf = (all: readonly { readonly entry: FolderEntry }[], block: number): number =>
-  all.reduce((sum, { entry }) => sum + (entry.folder ? BLOCK_BYTES : Math.ceil(entry.bytes / block) * block), 0);
+  all.reduce(
+    (sum, { entry }) => sum + (entry.folder ? BLOCK_BYTES : Math.ceil(entry.bytes / block) * block),
+    0,
+  );
 
 function sizeText(bytes: number, flags: ReadonlyMap<string, string>): string {
   if (flags.has('h')) return scaled(bytes, 'iec');
   const unit = flags.get('B') ?? (flags.has('b') ? '1' : flags.has('m') ? '1M' : '1K');
-  return /^\d/.test(unit) ? String(Math.ceil(bytes / sizeOf(unit))) : `${Math.ceil(bytes / sizeOf(`1${unit}`))}${unit}`;
+  return /^\d/.test(unit)
+    ? String(Math.ceil(bytes / sizeOf(unit)))
+    : `${Math.ceil(bytes / sizeOf(`1${unit}`))}${unit}`;
 }
 
 const du: ShellCommand = function* (frame, args) {
@@ -63,7 +68,8 @@ const df: ShellCommand = function* (frame, args) {
     ['target', ['Mounted on', '/']],
   ]);
   const names = flags.get('output')?.match(/[^,]+/g) ?? [...columns.keys()];
-  if (!names.every((name) => columns.has(name))) throw unsupported('df', names.join(','), `there are ${[...columns.keys()].join(',')}`);
+  if (!names.every((name) => columns.has(name)))
+    throw unsupported('df', names.join(','), `there are ${[...columns.keys()].join(',')}`);
   for (const row of [0, 1])
     yield* print(
       frame,

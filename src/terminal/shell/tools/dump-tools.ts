@@ -11,12 +11,19 @@ type Show = (data: Bytes, flags: Options['flags']) => string | Bytes;
 
 const ROW = 16;
 const isPrintable = (byte: number): boolean => byte >= 32 && byte < 127;
-const lettersOf = (row: Bytes): string => Array.from(row, (byte) => (isPrintable(byte) ? String.fromCharCode(byte) : '.')).join('');
+const lettersOf = (row: Bytes): string =>
+  Array.from(row, (byte) => (isPrintable(byte) ? String.fromCharCode(byte) : '.')).join('');
 const pairsOf = (row: Bytes): string => toHex(row).replace(/../g, ' $&');
 const hexPlace = (at: number): string => at.toString(16).padStart(8, '0');
 
 /** @param showsAll otherwise one star stands for rows that repeat the one before */
-function rows(data: Bytes, showsAll: boolean, place: (at: number) => string, show: (row: Bytes) => string, width = ROW): string {
+function rows(
+  data: Bytes,
+  showsAll: boolean,
+  place: (at: number) => string,
+  show: (row: Bytes) => string,
+  width = ROW,
+): string {
   const lines: string[] = [];
   let before = '';
   for (let at = 0; at < data.length; at += width) {
@@ -30,10 +37,15 @@ function rows(data: Bytes, showsAll: boolean, place: (at: number) => string, sho
 
 const xxd: Show = (data, flags) => {
   if (flags.has('r')) {
-    const digits = flags.has('p') ? textOfBytes(data) : textOfBytes(data).replace(/^\w+:| {2}.*/gm, '');
-    return Uint8Array.from(digits.match(/[0-9a-f]{2}/gi) ?? [], (pair) => Number.parseInt(pair, 16));
+    const digits = flags.has('p')
+      ? textOfBytes(data)
+      : textOfBytes(data).replace(/^\w+:| {2}.*/gm, '');
+    return Uint8Array.from(digits.match(/[0-9a-f]{2}/gi) ?? [], (pair) =>
+      Number.parseInt(pair, 16),
+    );
   }
-  const width = Math.floor(Math.abs(Number(flags.get('c') ?? (flags.has('p') ? 30 : ROW)))) || data.length;
+  const width =
+    Math.floor(Math.abs(Number(flags.get('c') ?? (flags.has('p') ? 30 : ROW)))) || data.length;
   if (flags.has('p')) return rows(data, true, () => '', toHex, width);
   const show = (row: Bytes): string =>
     `:${toHex(row)
@@ -49,7 +61,9 @@ function numbersOf(row: Bytes, type: string): string {
   const numbers = Array.from({ length: Math.ceil(row.length / size) }, (_, i) =>
     BigInt(`0x${toHex(row.subarray(i * size, (i + 1) * size).toReversed())}`),
   );
-  return numbers.map((number) => ` ${number.toString(radix).padStart(digits, radix === 10 ? ' ' : '0')}`).join('');
+  return numbers
+    .map((number) => ` ${number.toString(radix).padStart(digits, radix === 10 ? ' ' : '0')}`)
+    .join('');
 }
 
 const hexdump: Show = (data, flags) => {
@@ -57,16 +71,32 @@ const hexdump: Show = (data, flags) => {
   if (!flags.has('C')) {
     const place = (at: number): string => hexPlace(at).slice(1);
     const words = (row: Bytes): string =>
-      flags.has('x') ? numbersOf(row, 'x2').replaceAll(' ', '    ').padEnd(64) : numbersOf(row, 'x2').padEnd(40);
+      flags.has('x')
+        ? numbersOf(row, 'x2').replaceAll(' ', '    ').padEnd(64)
+        : numbersOf(row, 'x2').padEnd(40);
     return `${rows(data, flags.has('v'), place, flags.has('c') ? (row) => charactersIn(row).padEnd(64) : words)}${place(data.length)}\n`;
   }
-  const show = (row: Bytes): string => ` ${pairsOf(row.subarray(0, 8))} ${pairsOf(row.subarray(8))}`.padEnd(52) + `|${lettersOf(row)}|`;
+  const show = (row: Bytes): string =>
+    ` ${pairsOf(row.subarray(0, 8))} ${pairsOf(row.subarray(8))}`.padEnd(52) +
+    `|${lettersOf(row)}|`;
   return `${rows(data, flags.has('v'), hexPlace, show)}${hexPlace(data.length)}\n`;
 };
 
-const ESCAPES: Readonly<Record<number, string>> = { 0: '\\0', 7: '\\a', 8: '\\b', 9: '\\t', 10: '\\n', 11: '\\v', 12: '\\f', 13: '\\r' };
+const ESCAPES: Readonly<Record<number, string>> = {
+  0: '\\0',
+  7: '\\a',
+  8: '\\b',
+  9: '\\t',
+  10: '\\n',
+  11: '\\v',
+  12: '\\f',
+  13: '\\r',
+};
 const characterOf = (byte: number): string =>
-  (ESCAPES[byte] ?? (isPrintable(byte) ? String.fromCharCode(byte) : byte.toString(8).padStart(3, '0'))).padStart(4);
+  (
+    ESCAPES[byte] ??
+    (isPrintable(byte) ? String.fromCharCode(byte) : byte.toString(8).padStart(3, '0'))
+  ).padStart(4);
 
 const charactersIn = (row: Bytes): string => Array.from(row, characterOf).join('');
 
@@ -77,11 +107,21 @@ const od: Show = (data, flags) => {
     Array.from(flags)
       .flatMap(([letter, value]) => (letter === 't' ? value : (OD_TYPES[letter] ?? [])))
       .join(' ') || 'o2';
-  if (!/^(?:c|[xou][1248]?)$/.test(type)) throw unsupported('od', `the type ${type}`, 'use one of -c, -tx1, -to2, -tu4');
+  if (!/^(?:c|[xou][1248]?)$/.test(type))
+    throw unsupported('od', `the type ${type}`, 'use one of -c, -tx1, -to2, -tu4');
   const radix = flags.get('A');
   const place = (at: number): string =>
-    radix === 'n' ? '' : radix === 'x' ? hexPlace(at).slice(2) : at.toString(radix === 'd' ? 10 : 8).padStart(7, '0');
-  const text = rows(data, flags.has('v'), place, type === 'c' ? charactersIn : (row) => numbersOf(row, type));
+    radix === 'n'
+      ? ''
+      : radix === 'x'
+        ? hexPlace(at).slice(2)
+        : at.toString(radix === 'd' ? 10 : 8).padStart(7, '0');
+  const text = rows(
+    data,
+    flags.has('v'),
+    place,
+    type === 'c' ? charactersIn : (row) => numbersOf(row, type),
+  );
   return radix === 'n' ? text : `${text}${place(data.length)}\n`;
 };
 

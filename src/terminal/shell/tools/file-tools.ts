@@ -22,10 +22,12 @@ import { EMPTY_BYTES } from '#base/bytes.ts';
 import { dateOf } from '#terminal/text/date-words.ts';
 
 /** An empty name is no file: `rm -rf "$unset"` must not mean the present folder. */
-export const fullPath = <W>(frame: ExecContext<W>, name: string): string => (name === '' ? '' : resolvePath(name, frame.state.cwd));
+export const fullPath = <W>(frame: ExecContext<W>, name: string): string =>
+  name === '' ? '' : resolvePath(name, frame.state.cwd);
 
 export function* ask<W>(frame: ExecContext<W>, request: PlainFileRequest): Task<FileAnswer, W> {
-  if (request.path === '' || (request.type === 'rename' && request.to === '')) return fileFailure('ENOENT');
+  if (request.path === '' || (request.type === 'rename' && request.to === ''))
+    return fileFailure('ENOENT');
   return yield* frame.state.shared.host.file(request);
 }
 
@@ -53,7 +55,11 @@ function* agrees<W>(frame: ExecContext<W>, question: string): Task<boolean, W> {
 }
 
 /** `-i` asks, unless `-f` is given too. */
-export function* isAllowed<W>(frame: ExecContext<W>, flags: Options['flags'], question: string): Task<boolean, W> {
+export function* isAllowed<W>(
+  frame: ExecContext<W>,
+  flags: Options['flags'],
+  question: string,
+): Task<boolean, W> {
   return !flags.has('i') || flags.has('f') || (yield* agrees(frame, question));
 }
 
@@ -73,7 +79,12 @@ const rm: ShellCommand = function* (frame, args) {
   );
   if (rest.length === 0 && !flags.has('f')) throw new CommandError('rm: missing operand');
   const recursive = flags.has('r') || flags.has('R');
-  if (flags.has('I') && !flags.has('f') && (recursive || rest.length > 3) && !(yield* agrees(frame, `rm: remove ${rest.join(' ')}`)))
+  if (
+    flags.has('I') &&
+    !flags.has('f') &&
+    (recursive || rest.length > 3) &&
+    !(yield* agrees(frame, `rm: remove ${rest.join(' ')}`))
+  )
     return 0;
   let code = 0;
   for (const name of rest) {
@@ -92,14 +103,17 @@ const rm: ShellCommand = function* (frame, args) {
         flags.has('f') ? 'ENOENT' : undefined,
       );
       code = Math.max(code, failed);
-      if (failed === 0) for (const gone of told) yield* print(frame, `removed ${gone.entry.folder ? 'directory ' : ''}'${gone.name}'\n`);
+      if (failed === 0)
+        for (const gone of told)
+          yield* print(frame, `removed ${gone.entry.folder ? 'directory ' : ''}'${gone.name}'\n`);
     }
   }
   return code;
 };
 
 /** `a`, `a/b` for `a/b`. */
-const stepsTo = (name: string): readonly string[] => Array.from(name.matchAll(/[^/]+/g), (part) => name.slice(0, part.index) + part[0]);
+const stepsTo = (name: string): readonly string[] =>
+  Array.from(name.matchAll(/[^/]+/g), (part) => name.slice(0, part.index) + part[0]);
 
 const rmdir: ShellCommand = (frame, args) => {
   const { flags, rest } = readOptions('rmdir', args, 'p', 'parents=p ignore-fail-on-non-empty');
@@ -114,7 +128,12 @@ const rmdir: ShellCommand = (frame, args) => {
 };
 
 const mkdir: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('mkdir', args, 'pvm:Z', 'parents=p verbose=v mode=m context=Z');
+  const { flags, rest } = readOptions(
+    'mkdir',
+    args,
+    'pvm:Z',
+    'parents=p verbose=v mode=m context=Z',
+  );
   if (rest.length === 0) throw new CommandError('mkdir: missing operand');
   if (flags.has('v')) return yield* makeAloud(frame, rest, flags.has('p'));
   return yield* each(
@@ -126,11 +145,16 @@ const mkdir: ShellCommand = function* (frame, args) {
 };
 
 /** `mkdir -v` names each folder that it makes. */
-function* makeAloud<W>(frame: ExecContext<W>, names: readonly string[], parents: boolean): Task<number, W> {
+function* makeAloud<W>(
+  frame: ExecContext<W>,
+  names: readonly string[],
+  parents: boolean,
+): Task<number, W> {
   let code = 0;
   for (const name of parents ? names.flatMap(stepsTo) : names) {
     if (parents && (yield* entryOf(frame, name))?.folder === true) continue;
-    if ((yield* mkdir(frame, ['--', name], 'mkdir')) === 0) yield* print(frame, `mkdir: created directory '${name}'\n`);
+    if ((yield* mkdir(frame, ['--', name], 'mkdir')) === 0)
+      yield* print(frame, `mkdir: created directory '${name}'\n`);
     else code = 1;
   }
   return code;
@@ -141,21 +165,31 @@ export function* entryOf<W>(frame: ExecContext<W>, name: string): Task<FolderEnt
   if (frame.state.shared.isOfFirstRelease === true) return undefined;
   const path = fullPath(frame, name);
   const above = yield* ask(frame, { type: 'list', path: resolvePath('..', path) });
-  return above.type === 'names' ? above.entries.find((entry) => entry.name === lastName(path)) : undefined;
+  return above.type === 'names'
+    ? above.entries.find((entry) => entry.name === lastName(path))
+    : undefined;
 }
 
 /** Virtual µs of a date in words. @throws CommandError */
 export function timeOf<W>(frame: ExecContext<W>, tool: string, text: string): number {
   const { host } = frame.state.shared;
   const millis = dateOf(text, host.epochMillis() + Math.floor(host.now() / 1000));
-  if (millis === undefined) throw new CommandError(`${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`);
+  if (millis === undefined)
+    throw new CommandError(
+      `${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`,
+    );
   return (millis - host.epochMillis()) * 1000;
 }
 
 /** Gives a time to a folder, or to a file that was just written. */
 export function* setTime<W>(frame: ExecContext<W>, name: string, at: number): Task<void, W> {
   const entry = yield* entryOf(frame, name);
-  if (entry !== undefined) frame.state.shared.dates.set(fullPath(frame, name), at, entry.folder ? undefined : entry.changedAt);
+  if (entry !== undefined)
+    frame.state.shared.dates.set(
+      fullPath(frame, name),
+      at,
+      entry.folder ? undefined : entry.changedAt,
+    );
 }
 
 /** @throws CommandError if there is no such file */
@@ -164,7 +198,12 @@ export function* changedAt<W>(frame: ExecContext<W>, name: string): Task<number,
 }
 
 const touch: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('touch', args, 'amct:d:r:f', 'date=d reference=r no-create=c time:');
+  const { flags, rest } = readOptions(
+    'touch',
+    args,
+    'amct:d:r:f',
+    'date=d reference=r no-create=c time:',
+  );
   const text =
     flags.get('d') ??
     flags
@@ -174,7 +213,12 @@ const touch: ShellCommand = function* (frame, args) {
   const other = flags.get('r');
   // No time of access is kept.
   const isOfAccess = (flags.has('a') || /^[au]/.test(flags.get('time') ?? '')) && !flags.has('m');
-  const at = text !== undefined ? timeOf(frame, 'touch', text) : other === undefined ? undefined : yield* changedAt(frame, other);
+  const at =
+    text !== undefined
+      ? timeOf(frame, 'touch', text)
+      : other === undefined
+        ? undefined
+        : yield* changedAt(frame, other);
   let code = 0;
   for (const name of rest) {
     const entry = yield* entryOf(frame, name);
@@ -187,12 +231,14 @@ const touch: ShellCommand = function* (frame, args) {
         (path) => ({ type: 'write', path, data: EMPTY_BYTES, append: true }),
         (n) => `touch: cannot touch '${n}'`,
       );
-    if (!isOfAccess && (isFolder || at !== undefined)) yield* setTime(frame, name, at ?? frame.state.shared.host.now());
+    if (!isOfAccess && (isFolder || at !== undefined))
+      yield* setTime(frame, name, at ?? frame.state.shared.host.now());
   }
   return code;
 };
 
-export const lastName = (name: string): string => name.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '');
+export const lastName = (name: string): string =>
+  name.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '');
 
 export interface Walked {
   readonly name: string;
@@ -202,22 +248,42 @@ export interface Walked {
 }
 
 /** Every path below a folder with what it is; folders before what is in them, unless `insideFirst`. */
-export function* walk<W>(frame: ExecContext<W>, name: string, insideFirst = false, depth = 0): Task<readonly Walked[], W> {
+export function* walk<W>(
+  frame: ExecContext<W>,
+  name: string,
+  insideFirst = false,
+  depth = 0,
+): Task<readonly Walked[], W> {
   const answer = yield* ask(frame, { type: 'list', path: fullPath(frame, name) });
   if (answer.type !== 'names')
-    throw new CommandError(`'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
-  const own = answer.folder ? { ...(yield* entryOf(frame, name)), bytes: 0 } : (answer.entries[0] ?? { bytes: 0 });
+    throw new CommandError(
+      `'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+    );
+  const own = answer.folder
+    ? { ...(yield* entryOf(frame, name)), bytes: 0 }
+    : (answer.entries[0] ?? { bytes: 0 });
   const isEmpty = (answer.folder ? answer.entries.length : own.bytes) === 0;
-  const itself = { name, depth, isEmpty, entry: { ...own, name: lastName(name), folder: answer.folder } };
+  const itself = {
+    name,
+    depth,
+    isEmpty,
+    entry: { ...own, name: lastName(name), folder: answer.folder },
+  };
   const inside: Walked[] = [];
   if (answer.folder)
     for (const entry of answer.entries)
-      inside.push(...(yield* walk(frame, `${name.replace(/\/$/, '')}/${entry.name}`, insideFirst, depth + 1)));
+      inside.push(
+        ...(yield* walk(frame, `${name.replace(/\/$/, '')}/${entry.name}`, insideFirst, depth + 1)),
+      );
   return insideFirst ? [...inside, itself] : [itself, ...inside];
 }
 
 /** The same for a tool that goes on with its next name: nothing where there is no such file, which is said. */
-export function* walkIfThere<W>(frame: ExecContext<W>, name: string, insideFirst = false): Task<readonly Walked[], W> {
+export function* walkIfThere<W>(
+  frame: ExecContext<W>,
+  name: string,
+  insideFirst = false,
+): Task<readonly Walked[], W> {
   try {
     return yield* walk(frame, name, insideFirst);
   } catch (error) {
@@ -232,10 +298,13 @@ const mktemp: ShellCommand = function* (frame, args) {
   const [template = 'tmp.XXXXXXXXXX'] = rest;
   const marks = /(?<!X)X{3,}(?=[^X]*$)/.exec(template)?.[0];
   if (marks === undefined) throw new CommandError(`mktemp: too few X's in template '${template}'`);
-  const given = flags.get('p') ?? flags.get('tmpdir') ?? (rest.length === 0 || flags.has('t') ? '' : undefined);
+  const given =
+    flags.get('p') ?? flags.get('tmpdir') ?? (rest.length === 0 || flags.has('t') ? '' : undefined);
   const folder = given === '' ? (environment(frame.state, {})['TMPDIR'] ?? '/tmp') : given;
   for (let number = 1; ; number++) {
-    const name = template.replace(/(?<!X)X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0')) + (flags.get('suffix') ?? '');
+    const name =
+      template.replace(/(?<!X)X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0')) +
+      (flags.get('suffix') ?? '');
     const shown = folder === undefined ? name : `${folder}/${name}`;
     const path = fullPath(frame, shown);
     if ((yield* ask(frame, { type: 'list', path })).type !== 'error') continue;
@@ -243,10 +312,14 @@ const mktemp: ShellCommand = function* (frame, args) {
       ? undefined
       : yield* ask(
           frame,
-          flags.has('d') ? { type: 'mkdir', path, parents: false } : { type: 'write', path, data: EMPTY_BYTES, append: false },
+          flags.has('d')
+            ? { type: 'mkdir', path, parents: false }
+            : { type: 'write', path, data: EMPTY_BYTES, append: false },
         );
     if (made?.type === 'error')
-      throw new CommandError(`mktemp: failed to create file via template '${template}': ${sentence(made.message)}`);
+      throw new CommandError(
+        `mktemp: failed to create file via template '${template}': ${sentence(made.message)}`,
+      );
     yield* print(frame, `${shown}\n`);
     return 0;
   }

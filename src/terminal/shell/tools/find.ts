@@ -18,20 +18,31 @@ import { formatDate } from '#terminal/text/dates.ts';
 
 type Test = (found: Walked) => boolean;
 
-const SIZES: Readonly<Record<string, number>> = { c: 1, w: 2, b: 512, k: 1024, M: 1024 ** 2, G: 1024 ** 3 };
+const SIZES: Readonly<Record<string, number>> = {
+  c: 1,
+  w: 2,
+  b: 512,
+  k: 1024,
+  M: 1024 ** 2,
+  G: 1024 ** 3,
+};
 
 /** `+5`, `-5`, `5`: more, less, exactly so many. */
 function counted(option: string, text: string): (value: number) => boolean {
   const [, sign, digits] = /^([-+]?)(\d+)$/.exec(text) ?? [];
-  if (digits === undefined) throw new CommandError(`find: invalid argument '${text}' to '${option}'`);
+  if (digits === undefined)
+    throw new CommandError(`find: invalid argument '${text}' to '${option}'`);
   const wanted = Number(digits);
-  return (value) => (sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted);
+  return (value) =>
+    sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted;
 }
 
 /** What a test with a word means. @param now virtual µs */
 function testOf(option: string, text: string, now: number): Test | undefined {
   const name = (path: string): Test => {
-    const [pattern, plain] = option.startsWith('-i') ? [text.toLowerCase(), path.toLowerCase()] : [text, path];
+    const [pattern, plain] = option.startsWith('-i')
+      ? [text.toLowerCase(), path.toLowerCase()]
+      : [text, path];
     return () => matchesPattern(plain, [{ text: pattern, literal: false }]);
   };
   switch (option) {
@@ -79,7 +90,13 @@ type Expression =
 
 const PRINT: Expression = { type: 'print', form: '%p\n' };
 const ALWAYS: Expression = { type: 'and', parts: [] };
-const EMACS: Readonly<Record<string, string>> = { '+': '\\+', '?': '\\?', '\\+': '+', '\\?': '?', '\\{': '{' };
+const EMACS: Readonly<Record<string, string>> = {
+  '+': '\\+',
+  '?': '\\?',
+  '\\+': '+',
+  '\\?': '?',
+  '\\{': '{',
+};
 const WORDS_MAX = 1000;
 
 /** Reads the words behind the folders. */
@@ -103,7 +120,8 @@ class Reader {
   }
 
   whole(): Expression {
-    if (this.#words.length > WORDS_MAX) throw new CommandError(`find: at most ${WORDS_MAX} words here`);
+    if (this.#words.length > WORDS_MAX)
+      throw new CommandError(`find: at most ${WORDS_MAX} words here`);
     const expression = this.#either();
     if (this.#words.length > 0) throw new CommandError("find: you have too many ')'");
     return this.#acts ? expression : { type: 'and', parts: [expression, PRINT] };
@@ -136,9 +154,11 @@ class Reader {
     }
     if (word === '-print') return PRINT;
     if (word === '-print0') return { type: 'print', form: '%p\0' };
-    if (word === '-printf') return { type: 'print', form: textOfBytes(unescape(this.#words.shift() ?? '')) };
+    if (word === '-printf')
+      return { type: 'print', form: textOfBytes(unescape(this.#words.shift() ?? '')) };
     if (word === '-delete') return { type: 'delete' };
-    if (word === '-newer' || word === '-newermt') return { type: word, than: this.#words.shift() ?? '' };
+    if (word === '-newer' || word === '-newermt')
+      return { type: word, than: this.#words.shift() ?? '' };
     if (word === '-exec') return this.#exec();
     if (word === '(') {
       const inner = this.#either();
@@ -147,7 +167,9 @@ class Reader {
     }
     const test = testOf(word, this.#words.shift() ?? '', this.#now);
     if (test === undefined)
-      throw new CommandError(`find: ${word} is not supported here (-name, -type, -mtime, -size, -exec and -delete are)`);
+      throw new CommandError(
+        `find: ${word} is not supported here (-name, -type, -mtime, -size, -exec and -delete are)`,
+      );
     if (!word.endsWith('depth')) return { type: 'test', test };
     this.limits.push(test);
     return ALWAYS;
@@ -156,8 +178,15 @@ class Reader {
   #regex(flags: string): Expression {
     const text = this.#words.shift() ?? '';
     // Emacs's are basic ones, but for `+` and `?`.
-    const basic = this.#regexType === 'emacs' ? text.replace(/\[[^\]]+\]?|\\?./g, (item) => EMACS[item] ?? item) : text;
-    const regex = regexOf(`^(?:${/extended|egrep|awk/.test(this.#regexType) ? text : extendedOf(basic)})$`, 'posix', flags);
+    const basic =
+      this.#regexType === 'emacs'
+        ? text.replace(/\[[^\]]+\]?|\\?./g, (item) => EMACS[item] ?? item)
+        : text;
+    const regex = regexOf(
+      `^(?:${/extended|egrep|awk/.test(this.#regexType) ? text : extendedOf(basic)})$`,
+      'posix',
+      flags,
+    );
     return { type: 'test', test: ({ name }) => regex.test(name) };
   }
 
@@ -174,17 +203,30 @@ class Reader {
 
 function printed(form: string, { name, entry }: Walked, epochMillis: number): string {
   const seconds = `${(epochMillis / 1000 + (entry.changedAt ?? 0) / 1e6).toFixed(6)}0000`;
-  const values: Readonly<Record<string, string>> = { '%p': name, '%f': entry.name, '%s': String(entry.bytes), '%T@': seconds, '%%': '%' };
+  const values: Readonly<Record<string, string>> = {
+    '%p': name,
+    '%f': entry.name,
+    '%s': String(entry.bytes),
+    '%T@': seconds,
+    '%%': '%',
+  };
   return form.replace(/%T?./g, (code) => {
     if (code === '%T+') return formatDate(Math.floor(Number(seconds) * 1000), 0, '%F+%T.%N0');
-    if (/%T[YmdHMF]/.test(code)) return formatDate(Number(seconds) * 1000, 0, code.replace('T', ''));
+    if (/%T[YmdHMF]/.test(code))
+      return formatDate(Number(seconds) * 1000, 0, code.replace('T', ''));
     const value = values[code];
-    if (value === undefined) throw new CommandError(`find: ${code} is not supported here (%p, %f, %s and %T@ are)`);
+    if (value === undefined)
+      throw new CommandError(`find: ${code} is not supported here (%p, %f, %s and %T@ are)`);
     return value;
   });
 }
 
-function* holdsFor<W>(frame: ExecContext<W>, expression: Expression, found: Walked, outcome: { code: number }): Task<boolean, W> {
+function* holdsFor<W>(
+  frame: ExecContext<W>,
+  expression: Expression,
+  found: Walked,
+  outcome: { code: number },
+): Task<boolean, W> {
   const { host } = frame.state.shared;
   switch (expression.type) {
     case 'test':
@@ -198,7 +240,8 @@ function* holdsFor<W>(frame: ExecContext<W>, expression: Expression, found: Walk
     case 'and':
     case 'or': {
       const stopsAt = expression.type === 'or';
-      for (const part of expression.parts) if ((yield* holdsFor(frame, part, found, outcome)) === stopsAt) return stopsAt;
+      for (const part of expression.parts)
+        if ((yield* holdsFor(frame, part, found, outcome)) === stopsAt) return stopsAt;
       return !stopsAt;
     }
     case 'print':
@@ -212,7 +255,10 @@ function* holdsFor<W>(frame: ExecContext<W>, expression: Expression, found: Walk
         recursive: found.isEmpty && found.entry.folder,
       });
       if (answer.type !== 'error') return true;
-      yield* printError(frame, `find: cannot delete '${found.name}': ${sentence(answer.message)}\n`);
+      yield* printError(
+        frame,
+        `find: cannot delete '${found.name}': ${sentence(answer.message)}\n`,
+      );
       outcome.code = 1;
       return false;
     }
@@ -233,10 +279,18 @@ export const find: ShellCommand = function* (frame, args) {
   const expression = reader.whole();
   const outcome = { code: 0 };
   for (const root of roots.length === 0 ? ['.'] : roots) {
-    const all = yield* walkIfThere(frame, root, args.includes('-delete') || args.includes('-depth'));
+    const all = yield* walkIfThere(
+      frame,
+      root,
+      args.includes('-delete') || args.includes('-depth'),
+    );
     if (all.length === 0) outcome.code = 1;
     for (const found of all)
-      if (!reader.hasQuit && !reader.pruned.some((name) => found.name.startsWith(`${name}/`)) && reader.limits.every((test) => test(found)))
+      if (
+        !reader.hasQuit &&
+        !reader.pruned.some((name) => found.name.startsWith(`${name}/`)) &&
+        reader.limits.every((test) => test(found))
+      )
         yield* holdsFor(frame, expression, found, outcome);
   }
   for (const { argv, names } of reader.batches) {

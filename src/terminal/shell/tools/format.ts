@@ -23,7 +23,9 @@ const ESCAPES: Readonly<Record<string, number>> = {
 export function unescape(text: string): Bytes {
   const parts: Bytes[] = [];
   let last = 0;
-  for (const match of text.matchAll(/\\(x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|0?[0-7]{1,3}|[ntrabfveE\\"'])/g)) {
+  for (const match of text.matchAll(
+    /\\(x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|0?[0-7]{1,3}|[ntrabfveE\\"'])/g,
+  )) {
     const [whole, code = ''] = match;
     parts.push(bytesOfText(text.slice(last, match.index)));
     last = match.index + whole.length;
@@ -36,7 +38,8 @@ export function unescape(text: string): Bytes {
 }
 
 /** Unlike printf, echo leaves the backslash before a quote, as JSON needs it, and before a number without 0. */
-const keepingBackslashes = (text: string): string => text.replace(/\\./g, (pair) => (/["'1-7]/.test(pair) ? `\\${pair}` : pair));
+const keepingBackslashes = (text: string): string =>
+  text.replace(/\\./g, (pair) => (/["'1-7]/.test(pair) ? `\\${pair}` : pair));
 
 /** `echo` with `-n`, `-e`, `-E`. */
 export function echoText(args: readonly string[]): Bytes {
@@ -44,7 +47,9 @@ export function echoText(args: readonly string[]): Bytes {
   const flags = args.slice(0, end < 0 ? args.length : end).join('');
   const text = args.slice(end < 0 ? args.length : end).join(' ');
   const cut = flags.includes('e') ? text.replaceAll('\\\\', '  ').indexOf('\\c') : -1;
-  const body = flags.includes('e') ? unescape(keepingBackslashes(cut < 0 ? text : text.slice(0, cut))) : bytesOfText(text);
+  const body = flags.includes('e')
+    ? unescape(keepingBackslashes(cut < 0 ? text : text.slice(0, cut)))
+    : bytesOfText(text);
   return flags.includes('n') || cut >= 0 ? body : concatBytes([body, utf8('\n')]);
 }
 
@@ -53,7 +58,11 @@ export function echoText(args: readonly string[]): Bytes {
  * @param time what `%(FORMAT)T` makes of seconds
  * @throws CommandError
  */
-export function format(text: string, args: readonly string[], time: (format: string, seconds: string) => string = () => ''): Bytes {
+export function format(
+  text: string,
+  args: readonly string[],
+  time: (format: string, seconds: string) => string = () => '',
+): Bytes {
   const parts: Bytes[] = [];
   let at = 0;
   const nextNumber = (): string => String(numberOf(args[at++] ?? ''));
@@ -69,7 +78,9 @@ export function format(text: string, args: readonly string[], time: (format: str
         continue;
       }
       // A star takes its number from the arguments.
-      const filled = /^%[-+ '0#\d.*]+[a-zA-Z]$/.test(piece) ? piece.replaceAll('*', nextNumber) : piece;
+      const filled = /^%[-+ '0#\d.*]+[a-zA-Z]$/.test(piece)
+        ? piece.replaceAll('*', nextNumber)
+        : piece;
       const match = /^%([-+ '0#]*)(?!0)(\d*)(?:\.(\d*))?([a-zA-Z%])$/.exec(filled);
       if (match === null) {
         parts.push(...piece.split(/(?<=\\0[0-7]{2})/).map(unescape)); // in a format, the zero is one of three digits
@@ -100,24 +111,33 @@ const signed = (kind: string, flags: string, data: Bytes): Bytes =>
       : data;
 
 /** As C writes it: the exponent has two digits at least. */
-const scientific = (value: number, digits: number): string => value.toExponential(digits).replace(/([-+])(\d)$/, '$10$2');
+const scientific = (value: number, digits: number): string =>
+  value.toExponential(digits).replace(/([-+])(\d)$/, '$10$2');
 
 /** `%f`: a value exactly in the middle goes to the even digit, as in C. */
 function fixed(value: number, digits: number): string {
   const [, down] = new RegExp(`^(-?\\d+\\.\\d{${digits}})50*$`).exec(value.toFixed(20)) ?? [];
-  return down !== undefined && /[02468]\.?$/.test(down) ? down.replace(/\.$/, '') : value.toFixed(Math.min(digits, 100));
+  return down !== undefined && /[02468]\.?$/.test(down)
+    ? down.replace(/\.$/, '')
+    : value.toFixed(Math.min(digits, 100));
 }
 
 /** `%g`: the shorter of both forms, without zeros at the end. */
 export function general(value: number, digits: number): string {
-  const exponent = value === 0 ? 0 : Math.floor(Math.log10(Math.abs(Number(value.toPrecision(Math.min(digits, 100))))));
+  const exponent =
+    value === 0
+      ? 0
+      : Math.floor(Math.log10(Math.abs(Number(value.toPrecision(Math.min(digits, 100))))));
   const isPlain = exponent >= -4 && exponent < digits;
-  const text = isPlain ? value.toFixed(Math.max(0, digits - 1 - exponent)) : scientific(value, digits - 1);
+  const text = isPlain
+    ? value.toFixed(Math.max(0, digits - 1 - exponent))
+    : scientific(value, digits - 1);
   return text.includes('.') ? text.replace(/\.?(?<!0)0+(e|$)/, '$1') : text;
 }
 
 function convert(kind: string, arg: string, precision: string | undefined): Bytes {
-  if (/[feg]/.test(kind) && arg !== 'NaN' && Number.isNaN(Number(arg))) throw new CommandError(`printf: ${arg}: invalid number`);
+  if (/[feg]/.test(kind) && arg !== 'NaN' && Number.isNaN(Number(arg)))
+    throw new CommandError(`printf: ${arg}: invalid number`);
   switch (kind) {
     case 's':
       return bytesOfText(arg).subarray(0, precision === undefined ? undefined : Number(precision));
@@ -126,13 +146,19 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
     case 'q':
       if (arg === '') return utf8("''");
       // As bash does it: a backslash before what means something.
-      return bytesOfText(/[\0-\x1f\udc80-\udcff]/u.test(arg) ? `$'${escaped(arg)}'` : arg.replace(/[^\w@%+=:,./\u0080-\uffff-]/g, '\\$&'));
+      return bytesOfText(
+        /[\0-\x1f\udc80-\udcff]/u.test(arg)
+          ? `$'${escaped(arg)}'`
+          : arg.replace(/[^\w@%+=:,./\u0080-\uffff-]/g, '\\$&'),
+      );
     case 'c':
       return bytesOfText(arg).subarray(0, 1);
     case 'd':
     case 'i':
       return bytesOfText(
-        String(numberOf(arg)).replace(/\d+/, (digits) => digits.padStart(Math.min(Number(precision ?? 0), WIDTH_MAX), '0')),
+        String(numberOf(arg)).replace(/\d+/, (digits) =>
+          digits.padStart(Math.min(Number(precision ?? 0), WIDTH_MAX), '0'),
+        ),
       );
     case 'u':
       return bytesOfText(String(unsigned(arg)));
@@ -153,16 +179,29 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
   }
 }
 
-const WRITTEN: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', "'": "\\'", '\\': '\\\\' };
+const WRITTEN: Readonly<Record<string, string>> = {
+  '\n': '\\n',
+  '\t': '\\t',
+  '\r': '\\r',
+  "'": "\\'",
+  '\\': '\\\\',
+};
 const escaped = (text: string): string =>
-  text.replace(/[\0-\x1f\udc80-\udcff'\\]/gu, (ch) => WRITTEN[ch] ?? `\\${(bytesOfText(ch)[0] ?? 0).toString(8).padStart(3, '0')}`);
+  text.replace(
+    /[\0-\x1f\udc80-\udcff'\\]/gu,
+    (ch) => WRITTEN[ch] ?? `\\${(bytesOfText(ch)[0] ?? 0).toString(8).padStart(3, '0')}`,
+  );
 
 function numberOf(text: string): bigint {
   if (text === '') return 0n;
   if (/^\s/.test(text)) return numberOf(text.trimStart());
-  if (/^["']/.test(text)) return BigInt((/^.[\udc80-\udcff]/u.test(text) ? bytesOfText(text)[1] : text.codePointAt(1)) ?? 0);
+  if (/^["']/.test(text))
+    return BigInt(
+      (/^.[\udc80-\udcff]/u.test(text) ? bytesOfText(text)[1] : text.codePointAt(1)) ?? 0,
+    );
   if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text}`);
-  if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text)) return text.startsWith('-') ? -BigInt(text.slice(1)) : BigInt(text);
+  if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text))
+    return text.startsWith('-') ? -BigInt(text.slice(1)) : BigInt(text);
   throw new CommandError(`printf: ${text}: invalid number`);
 }
 
@@ -175,6 +214,9 @@ function pad(data: Bytes, flags: string, width: number): Bytes {
   const missing = Math.min(width, WIDTH_MAX) - data.length;
   if (missing <= 0) return data;
   const fill = new Uint8Array(missing).fill(flags.includes('0') && !flags.includes('-') ? 48 : 32);
-  if (fill[0] === 48 && data[0] === 45) return concatBytes([data.subarray(0, 1), fill, data.subarray(1)]); // zeros follow the sign
-  return flags.includes('-') ? concatBytes([data, new Uint8Array(missing).fill(32)]) : concatBytes([fill, data]);
+  if (fill[0] === 48 && data[0] === 45)
+    return concatBytes([data.subarray(0, 1), fill, data.subarray(1)]); // zeros follow the sign
+  return flags.includes('-')
+    ? concatBytes([data, new Uint8Array(missing).fill(32)])
+    : concatBytes([fill, data]);
 }

@@ -30,11 +30,17 @@ export function* openInputs<W>(
       inputs.push({ name: name === '/dev/stdin' ? '-' : name, pipe: special });
       continue;
     }
-    const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
+    const answer = yield* frame.state.shared.host.file({
+      type: 'read',
+      path: resolvePath(name, frame.state.cwd),
+    });
     if (answer.type === 'data') inputs.push({ name, pipe: Pipe.of(answer.data) });
     else {
       missing++;
-      yield* printError(frame, `${tool}: ${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}\n`);
+      yield* printError(
+        frame,
+        `${tool}: ${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}\n`,
+      );
     }
   }
   return { inputs, missing };
@@ -51,6 +57,7 @@ export function linesOf(text: string, end = '\n'): readonly string[] {
 /** All lines of all inputs. */
 export function* readLines<W>(inputs: readonly Input[]): Task<readonly string[], W> {
   const out: string[] = [];
-  for (const { pipe } of inputs) for (const line of linesOf(textOfBytes(yield* readAll(pipe)))) out.push(line);
+  for (const { pipe } of inputs)
+    for (const line of linesOf(textOfBytes(yield* readAll(pipe)))) out.push(line);
   return out;
 }

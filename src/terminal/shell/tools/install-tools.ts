@@ -19,19 +19,32 @@ const place: ShellCommand = function* (frame, args, tool) {
       'no-dereference=n logical=L physical=P backup=b',
   );
   const rest = [...names, ...all('t')];
-  if (flags.has('d')) return yield* frame.command(['mkdir', flags.has('v') ? '-pv' : '-p', ...rest], frame);
+  if (flags.has('d'))
+    return yield* frame.command(['mkdir', flags.has('v') ? '-pv' : '-p', ...rest], frame);
   const { cwd, shared } = frame.state;
   const folder = resolvePath(`${rest.at(-1) ?? '.'}/..`, cwd);
-  const from = resolvePath(rest[0] ?? '.', tool === 'ln' && flags.has('s') && !flags.has('r') ? folder : cwd);
+  const from = resolvePath(
+    rest[0] ?? '.',
+    tool === 'ln' && flags.has('s') && !flags.has('r') ? folder : cwd,
+  );
   const found = yield* shared.host.file({ type: 'list', path: from });
   if (found.type !== 'names' || found.folder) {
-    yield* printError(frame, `${tool}: nothing to link or install: ${THERE}, by name and by any path\n`);
+    yield* printError(
+      frame,
+      `${tool}: nothing to link or install: ${THERE}, by name and by any path\n`,
+    );
     return 0;
   }
   if (flags.has('D')) yield* frame.command(['mkdir', '-p', flags.get('t') ?? folder], frame);
   if (tool === 'ln') yield* printError(frame, 'ln: there are no links here: the file is copied\n');
   return yield* frame.command(
-    ['cp', ...['v', 'b'].flatMap((letter) => (flags.has(letter) ? `-${letter}` : [])), '--', from, ...rest.slice(1)],
+    [
+      'cp',
+      ...['v', 'b'].flatMap((letter) => (flags.has(letter) ? `-${letter}` : [])),
+      '--',
+      from,
+      ...rest.slice(1),
+    ],
     frame,
   );
 };

@@ -16,7 +16,12 @@ import { textOfBytes } from '#base/bytes.ts';
 const roomOf = ({ folder, bytes }: FolderEntry): number => (folder ? 4096 : bytes);
 
 const ls: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('ls', args, 'la1htrRAdFpSGL', 'all=a reverse=r human-readable=h color');
+  const { flags, rest } = readOptions(
+    'ls',
+    args,
+    'la1htrRAdFpSGL',
+    'all=a reverse=r human-readable=h color',
+  );
   const inOrder = (entries: readonly FolderEntry[]): readonly FolderEntry[] => {
     const sorted = flags.has('t')
       ? entries.toSorted((a, b) => (b.changedAt ?? 0) - (a.changedAt ?? 0))
@@ -26,11 +31,16 @@ const ls: ShellCommand = function* (frame, args) {
     return flags.has('r') ? sorted.toReversed() : sorted;
   };
   const marked = (entry: FolderEntry): FolderEntry =>
-    entry.folder && (flags.has('F') || flags.has('p')) ? { ...entry, name: `${entry.name}/` } : entry;
+    entry.folder && (flags.has('F') || flags.has('p'))
+      ? { ...entry, name: `${entry.name}/` }
+      : entry;
   const textOf = (entries: readonly FolderEntry[], total: boolean): string =>
-    flags.has('l') ? longList(frame, entries.map(marked), total, flags.has('h')) : entries.map((e) => `${marked(e).name}\n`).join('');
+    flags.has('l')
+      ? longList(frame, entries.map(marked), total, flags.has('h'))
+      : entries.map((e) => `${marked(e).name}\n`).join('');
   const dots = flags.has('a') ? ['.', '..'].map((name) => ({ name, folder: true, bytes: 0 })) : [];
-  const isHidden = ({ name }: FolderEntry): boolean => !flags.has('a') && !flags.has('A') && name.startsWith('.');
+  const isHidden = ({ name }: FolderEntry): boolean =>
+    !flags.has('a') && !flags.has('A') && name.startsWith('.');
   const files: FolderEntry[] = [];
   const folders: { readonly name: string; readonly entries: readonly FolderEntry[] }[] = [];
   let code = 0;
@@ -41,7 +51,10 @@ const ls: ShellCommand = function* (frame, args) {
       yield* printError(frame, `ls: cannot access '${name}': ${why}\n`);
       code = 2;
     } else if (answer.folder && !flags.has('d'))
-      folders.push({ name, entries: inOrder([...dots, ...answer.entries.filter((e) => !isHidden(e))]) });
+      folders.push({
+        name,
+        entries: inOrder([...dots, ...answer.entries.filter((e) => !isHidden(e))]),
+      });
     else
       files.push({
         ...(answer.folder
@@ -52,11 +65,13 @@ const ls: ShellCommand = function* (frame, args) {
   }
   yield* print(frame, textOf(inOrder(files), false));
   for (const [i, { name, entries }] of folders.entries()) {
-    if (rest.length > 1 || flags.has('R')) yield* print(frame, `${i > 0 || files.length > 0 ? '\n' : ''}${name}:\n`);
+    if (rest.length > 1 || flags.has('R'))
+      yield* print(frame, `${i > 0 || files.length > 0 ? '\n' : ''}${name}:\n`);
     yield* print(frame, textOf(entries, true));
     if (flags.has('R'))
       for (const entry of entries)
-        if (entry.folder && !dots.includes(entry)) code = Math.max(code, yield* again(frame, args, `${name}/${entry.name}`));
+        if (entry.folder && !dots.includes(entry))
+          code = Math.max(code, yield* again(frame, args, `${name}/${entry.name}`));
   }
   return code;
 };
@@ -66,8 +81,14 @@ function* again<W>(frame: ExecContext<W>, args: readonly string[], name: string)
   return yield* ls(frame, [...args.filter((a) => a.startsWith('-')), name], 'ls');
 }
 
-function longList<W>(frame: ExecContext<W>, entries: readonly FolderEntry[], total: boolean, isScaled: boolean): string {
-  const size = ({ bytes }: FolderEntry): string => (isScaled ? scaled(bytes, 'iec') : String(bytes));
+function longList<W>(
+  frame: ExecContext<W>,
+  entries: readonly FolderEntry[],
+  total: boolean,
+  isScaled: boolean,
+): string {
+  const size = ({ bytes }: FolderEntry): string =>
+    isScaled ? scaled(bytes, 'iec') : String(bytes);
   const { host } = frame.state.shared;
   const date = (entry: FolderEntry): string => {
     const when = calendar(host.epochMillis() + Math.floor((entry.changedAt ?? 0) / 1000));
@@ -75,14 +96,20 @@ function longList<W>(frame: ExecContext<W>, entries: readonly FolderEntry[], tot
   };
   const width = Math.max(1, ...entries.map((e) => size(e).length));
   const lines = entries.map(
-    (e) => `${e.folder ? 'drwx------ 2' : '-rw------- 1'} you you ${size(e).padStart(width)} ${date(e)} ${e.name}\n`,
+    (e) =>
+      `${e.folder ? 'drwx------ 2' : '-rw------- 1'} you you ${size(e).padStart(width)} ${date(e)} ${e.name}\n`,
   );
-  return (total ? `total ${Math.ceil(entries.reduce((sum, e) => sum + e.bytes, 0) / 1024)}\n` : '') + lines.join('');
+  return (
+    (total ? `total ${Math.ceil(entries.reduce((sum, e) => sum + e.bytes, 0) / 1024)}\n` : '') +
+    lines.join('')
+  );
 }
 
 const stat: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('stat', args, 'Lc:', 'format=c printf:');
-  const form = flags.has('printf') ? textOfBytes(unescape(flags.get('printf') ?? '')) : flags.get('c');
+  const form = flags.has('printf')
+    ? textOfBytes(unescape(flags.get('printf') ?? ''))
+    : flags.get('c');
   const { host } = frame.state.shared;
   for (const name of rest)
     for (const { entry } of (yield* walk(frame, name)).slice(0, 1)) {
@@ -104,7 +131,8 @@ const stat: ShellCommand = function* (frame, args) {
       };
       const valueOf = (code: string): string => {
         const value = values[code.slice(1).replace('z', 'y').replace('Z', 'Y')];
-        if (value === undefined) throw unsupported('stat', code, `there are %${Object.keys(values).join(' %')}`);
+        if (value === undefined)
+          throw unsupported('stat', code, `there are %${Object.keys(values).join(' %')}`);
         return value;
       };
       yield* print(
@@ -117,4 +145,8 @@ const stat: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-export const LISTING_TOOLS: Readonly<Record<string, ShellCommand>> = { ls, ll: (frame, args) => ls(frame, ['-l', ...args], 'ls'), stat };
+export const LISTING_TOOLS: Readonly<Record<string, ShellCommand>> = {
+  ls,
+  ll: (frame, args) => ls(frame, ['-l', ...args], 'ls'),
+  stat,
+};

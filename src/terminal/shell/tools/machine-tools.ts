@@ -33,7 +33,12 @@ const sleep: ShellCommand = function* (frame, args) {
 };
 
 /** Of `-I` and `--rfc-3339`, by the first letter of their word. */
-const TIME_FORMS: Readonly<Record<string, string>> = { h: 'T%H%:z', m: 'T%R%:z', s: 'T%T%:z', n: 'T%T,%N%:z' };
+const TIME_FORMS: Readonly<Record<string, string>> = {
+  h: 'T%H%:z',
+  m: 'T%R%:z',
+  s: 'T%T%:z',
+  n: 'T%T,%N%:z',
+};
 
 const date: ShellCommand = function* (frame, args) {
   const { host } = frame.state.shared;
@@ -44,35 +49,57 @@ const date: ShellCommand = function* (frame, args) {
     'date=d reference=r utc=u universal=u iso-8601=I iso=I rfc-3339: rfc-email=R debug',
   );
   if (!flags.has('u') && !/^(?:Etc\/)?(?:UTC|GMT)?0?$/.test(variable(frame.state, 'TZ') ?? ''))
-    yield* printError(frame, 'date: there are no time zones here, this is UTC: add hours as in -d "+8 hours"\n');
-  if (rest.length > 1 || rest[0]?.startsWith('+') === false) throw new CommandError(`date: extra operand '${rest.at(-1) ?? ''}'`);
+    yield* printError(
+      frame,
+      'date: there are no time zones here, this is UTC: add hours as in -d "+8 hours"\n',
+    );
+  if (rest.length > 1 || rest[0]?.startsWith('+') === false)
+    throw new CommandError(`date: extra operand '${rest.at(-1) ?? ''}'`);
   const precision = flags.get('I') ?? flags.get('rfc-3339');
   const iso = precision === undefined ? undefined : `%F${TIME_FORMS[precision.charAt(0)] ?? ''}`;
   const format =
-    rest[0]?.slice(1) ?? (flags.has('R') ? '%a, %d %b %Y %T %z' : flags.has('I') ? iso : iso?.replace('T', ' ').replace(',', '.'));
+    rest[0]?.slice(1) ??
+    (flags.has('R')
+      ? '%a, %d %b %Y %T %z'
+      : flags.has('I')
+        ? iso
+        : iso?.replace('T', ' ').replace(',', '.'));
   const wanted = flags.get('d');
   const file = flags.get('r');
-  const micros = file === undefined ? host.now() : ((yield* walk(frame, file))[0]?.entry.changedAt ?? 0);
+  const micros =
+    file === undefined ? host.now() : ((yield* walk(frame, file))[0]?.entry.changedAt ?? 0);
   const present = host.epochMillis() + Math.floor(micros / 1000);
   const millis = wanted === undefined ? present : dateOf(wanted, present);
   if (millis === undefined) throw new CommandError(`date: invalid date '${wanted ?? ''}'`);
-  yield* print(frame, `${formatDate(millis, wanted === undefined ? micros : 0, format ?? '%a %b %e %T UTC %Y')}\n`);
+  yield* print(
+    frame,
+    `${formatDate(millis, wanted === undefined ? micros : 0, format ?? '%a %b %e %T UTC %Y')}\n`,
+  );
   return 0;
 };
 
 /** `sha256sum` and its like; `-c` checks what one of them wrote. */
 const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
   function* (frame, args, tool) {
-    const { flags, rest: names } = readOptions(tool, args, 'cbt', 'check=c binary=b text=t status quiet strict ignore-missing');
+    const { flags, rest: names } = readOptions(
+      tool,
+      args,
+      'cbt',
+      'check=c binary=b text=t status quiet strict ignore-missing',
+    );
     const { inputs, missing } = yield* openInputs(frame, tool, names);
     let code = missing > 0 ? 1 : 0;
     if (!flags.has('c')) {
       for (const { name, pipe } of inputs)
-        yield* print(frame, `${toHex(hash(yield* readAll(pipe)))} ${flags.has('b') ? '*' : ' '}${name}\n`);
+        yield* print(
+          frame,
+          `${toHex(hash(yield* readAll(pipe)))} ${flags.has('b') ? '*' : ' '}${name}\n`,
+        );
       return code;
     }
     const lines = yield* readLines(inputs);
-    if (lines.length === 0 && missing === 0) throw new CommandError(`${tool}: no properly formatted checksum lines found`);
+    if (lines.length === 0 && missing === 0)
+      throw new CommandError(`${tool}: no properly formatted checksum lines found`);
     for (const line of lines) {
       const [wanted = '', name = ''] = line.split(/\s+\*?(.*)/s);
       if (flags.has('ignore-missing') && !(yield* exists(frame, name))) continue;
@@ -80,7 +107,8 @@ const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
       const [input] = opened.inputs;
       const isSame = input !== undefined && toHex(hash(yield* readAll(input.pipe))) === wanted;
       if (!isSame) code = 1;
-      if (!flags.has('status') && !(isSame && flags.has('quiet'))) yield* print(frame, `${name}: ${isSame ? 'OK' : 'FAILED'}\n`);
+      if (!flags.has('status') && !(isSame && flags.has('quiet')))
+        yield* print(frame, `${name}: ${isSame ? 'OK' : 'FAILED'}\n`);
     }
     return code;
   };
@@ -97,7 +125,9 @@ const nc: ShellCommand = function* (frame, args, name) {
   const { flags, rest } = readOptions(name, args, 'zvn46w:dN');
   const [host, port] = rest;
   if (!flags.has('z') || host === undefined || port === undefined)
-    throw new CommandError(`${name}: only \`${name} -z HOST PORT\` is here, which says whether somebody listens`);
+    throw new CommandError(
+      `${name}: only \`${name} -z HOST PORT\` is here, which says whether somebody listens`,
+    );
   const isThere = yield* isListening(frame, host, port);
   const said = isThere
     ? `Connection to ${host} ${port} port [tcp/*] succeeded!`
@@ -112,7 +142,10 @@ const basename: ShellCommand = function* (frame, args) {
   const suffix = (isMany ? flags.get('s') : rest[1]) ?? '';
   for (const path of isMany ? rest : [rest[0] ?? '']) {
     const name = path.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '') || path.slice(0, 1);
-    yield* print(frame, `${suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
+    yield* print(
+      frame,
+      `${suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`,
+    );
   }
   return 0;
 };
@@ -125,11 +158,22 @@ const dirname: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-const SYSTEM = { s: 'Linux', n: 'playground', r: '6.1.0', v: '#1 SMP', m: 'x86_64', p: 'unknown', i: 'unknown', o: 'GNU/Linux' };
+const SYSTEM = {
+  s: 'Linux',
+  n: 'playground',
+  r: '6.1.0',
+  v: '#1 SMP',
+  m: 'x86_64',
+  p: 'unknown',
+  i: 'unknown',
+  o: 'GNU/Linux',
+};
 
 const systemText = (flags: Options['flags']): string =>
   Object.entries(SYSTEM)
-    .flatMap(([letter, text]) => (flags.has(letter) || (flags.has('a') && text !== 'unknown') ? text : []))
+    .flatMap(([letter, text]) =>
+      flags.has(letter) || (flags.has('a') && text !== 'unknown') ? text : [],
+    )
     .join(' ') || SYSTEM.s;
 
 /** There is no system log: only `-s` shows a message. */
@@ -140,10 +184,13 @@ const logger: ShellCommand = function* (frame, args) {
     'sit:p:eS:',
     'stderr=s tag=t priority=p id skip-empty=e size=S no-act rfc3164 rfc5424',
   );
-  const say = (text: string) => printError(frame, flags.has('s') ? `${flags.get('t') ?? 'you'}: ${text}\n` : '');
+  const say = (text: string) =>
+    printError(frame, flags.has('s') ? `${flags.get('t') ?? 'you'}: ${text}\n` : '');
   const { stdin } = frame.streams;
   if (rest.length > 0) yield* say(rest.join(' '));
-  else for (let line = yield* readLine(stdin); line !== undefined; line = yield* readLine(stdin)) yield* say(line.text);
+  else
+    for (let line = yield* readLine(stdin); line !== undefined; line = yield* readLine(stdin))
+      yield* say(line.text);
   return 0;
 };
 
@@ -183,7 +230,10 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   stty: (frame, args, name) =>
     idle('g')(
       frame,
-      args.filter((arg) => !/^-(?:echo\w*|icanon|ix\w+|isig|icrnl|onlcr|opost|raw|cooked|cbreak|tostop)$/.test(arg)),
+      args.filter(
+        (arg) =>
+          !/^-(?:echo\w*|icanon|ix\w+|isig|icrnl|onlcr|opost|raw|cooked|cbreak|tostop)$/.test(arg),
+      ),
       name,
     ),
   // The one user may do everything, and scripts that ask want to hear that.
@@ -194,13 +244,15 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   ),
   whoami: says(() => 'you'),
   tty: function* (frame, args) {
-    if (!readOptions('tty', args, 's').flags.has('s')) yield* print(frame, frame.streams.typed ? '/dev/pts/0\n' : 'not a tty\n');
+    if (!readOptions('tty', args, 's').flags.has('s'))
+      yield* print(frame, frame.streams.typed ? '/dev/pts/0\n' : 'not a tty\n');
     return frame.streams.typed ? 0 : 1;
   },
   nproc: says(() => '1', '', 'all ignore:'),
   clear: function* (frame, args) {
     readOptions('clear', args, 'xT:');
-    if (frame.streams.stdout.type === 'direct' && frame.streams.stdout.terminal) yield* print(frame, CLEAR);
+    if (frame.streams.stdout.type === 'direct' && frame.streams.stdout.terminal)
+      yield* print(frame, CLEAR);
     return 0;
   },
   sync: idle('df', 'data=d file-system=f'),

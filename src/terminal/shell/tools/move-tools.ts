@@ -6,7 +6,15 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { ask, changedAt, entryOf, fullPath, isAllowed, lastName, setTime } from '#terminal/shell/tools/file-tools.ts';
+import {
+  ask,
+  changedAt,
+  entryOf,
+  fullPath,
+  isAllowed,
+  lastName,
+  setTime,
+} from '#terminal/shell/tools/file-tools.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
@@ -29,32 +37,56 @@ function* operands<W>(
   tool: string,
   args: readonly string[],
   letters: string,
-): Task<{ readonly from: readonly string[]; readonly to: string; readonly flags: ReadonlyMap<string, string> }, W> {
+): Task<
+  {
+    readonly from: readonly string[];
+    readonly to: string;
+    readonly flags: ReadonlyMap<string, string>;
+  },
+  W
+> {
   const { flags, all, rest: names } = readOptions(tool, args, `${letters}fivnubZTS:t:`, LONG);
   const rest = [...names, ...all('t')];
   const to = rest.at(-1);
   if (to === undefined) throw new CommandError(`${tool}: missing file operand`);
-  if (rest.length < 2) throw new CommandError(`${tool}: missing destination file operand after '${to}'`);
+  if (rest.length < 2)
+    throw new CommandError(`${tool}: missing destination file operand after '${to}'`);
   if (rest.length > 2) {
     const there = yield* ask(frame, { type: 'list', path: fullPath(frame, to) });
-    if (there.type !== 'names' || !there.folder) throw new CommandError(`${tool}: target '${to}' is not a directory`);
+    if (there.type !== 'names' || !there.folder)
+      throw new CommandError(`${tool}: target '${to}' is not a directory`);
   }
   return { from: rest.slice(0, -1), to, flags };
 }
 
 /** Whether a file may go to a path: `-n`, `-i` and `-u` keep what is there, `-b` puts it aside. */
-function* makesWay<W>(frame: ExecContext<W>, flags: Options['flags'], name: string, path: string): Task<boolean, W> {
-  const keepsCopy = ['b', 'S'].some((letter) => flags.has(letter)) && !/^(?:none|off)$/.test(flags.get('b') ?? '');
+function* makesWay<W>(
+  frame: ExecContext<W>,
+  flags: Options['flags'],
+  name: string,
+  path: string,
+): Task<boolean, W> {
+  const keepsCopy =
+    ['b', 'S'].some((letter) => flags.has(letter)) && !/^(?:none|off)$/.test(flags.get('b') ?? '');
   if (!keepsCopy && !['n', 'i', 'u'].some((letter) => flags.has(letter))) return true;
   const there = yield* entryOf(frame, path);
   if (there === undefined || !(yield* exists(frame, name))) return true;
-  if (flags.has('n') || (flags.has('u') && (there.changedAt ?? 0) >= (yield* changedAt(frame, name)))) return false;
+  if (
+    flags.has('n') ||
+    (flags.has('u') && (there.changedAt ?? 0) >= (yield* changedAt(frame, name)))
+  )
+    return false;
   if (!(yield* isAllowed(frame, flags, `overwrite '${path}'`))) return false;
-  if (keepsCopy) yield* ask(frame, { type: 'rename', path, to: yield* backupPath(frame, flags, path) });
+  if (keepsCopy)
+    yield* ask(frame, { type: 'rename', path, to: yield* backupPath(frame, flags, path) });
   return true;
 }
 
-function* backupPath<W>(frame: ExecContext<W>, flags: Options['flags'], path: string): Task<string, W> {
+function* backupPath<W>(
+  frame: ExecContext<W>,
+  flags: Options['flags'],
+  path: string,
+): Task<string, W> {
   if (!/^(?:numbered|t)$/.test(flags.get('b') ?? '')) return path + (flags.get('S') ?? '~');
   let number = 1;
   while (yield* exists(frame, `${path}.~${number}~`)) number++;
@@ -66,43 +98,75 @@ function* failed<W>(frame: ExecContext<W>, text: string): Task<Outcome, W> {
   return 'failed';
 }
 
-function* copy<W>(frame: ExecContext<W>, flags: Options['flags'], name: string, to: string): Task<Outcome, W> {
+function* copy<W>(
+  frame: ExecContext<W>,
+  flags: Options['flags'],
+  name: string,
+  to: string,
+): Task<Outcome, W> {
   const [from, path] = [fullPath(frame, name), fullPath(frame, to)];
   const there = yield* ask(frame, { type: 'list', path: from });
   if (there.type === 'names' && there.folder) {
     if (!['r', 'R', 'a'].some((letter) => flags.has(letter)))
       return yield* failed(frame, `cp: -r not specified; omitting directory '${name}'`);
-    if (path.startsWith(`${from}/`)) return yield* failed(frame, `cp: cannot copy a directory, '${name}', into itself`);
+    if (path.startsWith(`${from}/`))
+      return yield* failed(frame, `cp: cannot copy a directory, '${name}', into itself`);
     const made = yield* ask(frame, { type: 'mkdir', path, parents: false });
     if (made.type === 'error' && (made.code === 'ENOENT' || made.code === 'ENOTDIR'))
       return yield* failed(frame, `cp: cannot create directory '${to}': ${sentence(made.message)}`);
     const outcomes: Outcome[] = [];
-    for (const entry of there.entries) outcomes.push(yield* copy(frame, flags, `${name}/${entry.name}`, `${to}/${entry.name}`));
+    for (const entry of there.entries)
+      outcomes.push(yield* copy(frame, flags, `${name}/${entry.name}`, `${to}/${entry.name}`));
     if (outcomes.includes('failed')) return 'failed';
   } else {
     if (!(yield* makesWay(frame, flags, name, path))) return 'kept';
-    const read: FileAnswer = from === '/dev/null' ? { type: 'data', data: EMPTY_BYTES } : yield* ask(frame, { type: 'read', path: from });
-    const done = read.type === 'data' ? yield* ask(frame, { type: 'write', path, data: read.data, append: false }) : read;
+    const read: FileAnswer =
+      from === '/dev/null'
+        ? { type: 'data', data: EMPTY_BYTES }
+        : yield* ask(frame, { type: 'read', path: from });
+    const done =
+      read.type === 'data'
+        ? yield* ask(frame, { type: 'write', path, data: read.data, append: false })
+        : read;
     const what =
-      read.type === 'data' ? `create regular file '${to}'` : there.type === 'names' ? `open '${name}' for reading` : `stat '${name}'`;
-    if (done.type === 'error') return yield* failed(frame, `cp: cannot ${what}: ${sentence(done.message)}`);
+      read.type === 'data'
+        ? `create regular file '${to}'`
+        : there.type === 'names'
+          ? `open '${name}' for reading`
+          : `stat '${name}'`;
+    if (done.type === 'error')
+      return yield* failed(frame, `cp: cannot ${what}: ${sentence(done.message)}`);
   }
-  if (flags.has('p') || flags.has('a')) yield* setTime(frame, to, (yield* entryOf(frame, name))?.changedAt ?? 0);
+  if (flags.has('p') || flags.has('a'))
+    yield* setTime(frame, to, (yield* entryOf(frame, name))?.changedAt ?? 0);
   return 'done';
 }
 
-function* move<W>(frame: ExecContext<W>, flags: Options['flags'], name: string, to: string): Task<Outcome, W> {
+function* move<W>(
+  frame: ExecContext<W>,
+  flags: Options['flags'],
+  name: string,
+  to: string,
+): Task<Outcome, W> {
   if (!(yield* makesWay(frame, flags, name, fullPath(frame, to)))) return 'kept';
-  const answer = yield* ask(frame, { type: 'rename', path: fullPath(frame, name), to: fullPath(frame, to) });
+  const answer = yield* ask(frame, {
+    type: 'rename',
+    path: fullPath(frame, name),
+    to: fullPath(frame, to),
+  });
   if (answer.type !== 'error') return 'done';
   const isMissing = answer.code === 'ENOENT' && (yield* entryOf(frame, name)) === undefined;
-  return yield* failed(frame, `mv: cannot ${isMissing ? `stat '${name}'` : `move '${name}' to '${to}'`}: ${sentence(answer.message)}`);
+  return yield* failed(
+    frame,
+    `mv: cannot ${isMissing ? `stat '${name}'` : `move '${name}' to '${to}'`}: ${sentence(answer.message)}`,
+  );
 }
 
 const transferring = (transfer: typeof move, letters: string): ShellCommand =>
   function* (frame, args, tool) {
     const { from, to, flags } = yield* operands(frame, tool, args, letters);
-    if (flags.has('l') || flags.has('s')) yield* printError(frame, 'cp: there are no links here: the file is copied\n');
+    if (flags.has('l') || flags.has('s'))
+      yield* printError(frame, 'cp: there are no links here: the file is copied\n');
     let code = 0;
     for (const name of from) {
       const place = flags.has('T') ? to : yield* target(frame, name, to);
@@ -111,9 +175,13 @@ const transferring = (transfer: typeof move, letters: string): ShellCommand =>
         ? failed(frame, `${tool}: '${name}' and '${place}' are the same file`)
         : transfer(frame, flags, name, place);
       if (outcome === 'failed') code = 1;
-      if (outcome === 'done' && flags.has('v')) yield* print(frame, `${tool === 'mv' ? 'renamed ' : ''}'${name}' -> '${place}'\n`);
+      if (outcome === 'done' && flags.has('v'))
+        yield* print(frame, `${tool === 'mv' ? 'renamed ' : ''}'${name}' -> '${place}'\n`);
     }
     return code;
   };
 
-export const MOVE_TOOLS: Readonly<Record<string, ShellCommand>> = { cp: transferring(copy, 'rRapHLPdxls'), mv: transferring(move, '') };
+export const MOVE_TOOLS: Readonly<Record<string, ShellCommand>> = {
+  cp: transferring(copy, 'rRapHLPdxls'),
+  mv: transferring(move, ''),
+};

@@ -15,12 +15,22 @@ import type { Task } from '#terminal/shell/task.ts';
 import { openDevice } from '#terminal/shell/words/chance.ts';
 import { base64 } from '#base/text/base64.ts';
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
-import { certificateIn, certificateText, isCertificateBlock, pemBlocks, type Certificate, type Name } from '#base/tls/certificate.ts';
+import {
+  certificateIn,
+  certificateText,
+  isCertificateBlock,
+  pemBlocks,
+  type Certificate,
+  type Name,
+} from '#base/tls/certificate.ts';
 import { readAuthorities } from '#base/tls/files.ts';
 import { openSslProblem, type CertificateProblem } from '#base/tls/verify.ts';
 
 const nameText = ({ common, organization }: Name): string =>
-  [...(organization === '' ? [] : [`O = ${organization}`]), ...(common === '' ? [] : [`CN = ${common}`])].join(', ');
+  [
+    ...(organization === '' ? [] : [`O = ${organization}`]),
+    ...(common === '' ? [] : [`CN = ${common}`]),
+  ].join(', ');
 
 /** `Dec 22 07:42:55 2026 GMT`. */
 function dateText(seconds: number): string {
@@ -29,7 +39,10 @@ function dateText(seconds: number): string {
 }
 
 const otherNames = ({ dnsNames, addresses }: Certificate): string =>
-  [...dnsNames.map((name) => `DNS:${name}`), ...addresses.map((address) => `IP Address:${address}`)].join(', ');
+  [
+    ...dnsNames.map((name) => `DNS:${name}`),
+    ...addresses.map((address) => `IP Address:${address}`),
+  ].join(', ');
 
 const extension = (certificate: Certificate, indent = ''): string => {
   const names = otherNames(certificate);
@@ -61,7 +74,10 @@ const FIELDS: Readonly<Record<string, (c: Certificate) => string>> = {
 
 function* load<W>(frame: ExecContext<W>, path: string | undefined): Task<string | undefined, W> {
   if (path === undefined) return fromUtf8(yield* readAll(frame.streams.stdin));
-  const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(path, frame.state.cwd) });
+  const answer = yield* frame.state.shared.host.file({
+    type: 'read',
+    path: resolvePath(path, frame.state.cwd),
+  });
   return answer.type === 'data' ? fromUtf8(answer.data) : undefined;
 }
 
@@ -75,7 +91,11 @@ const nowOf = <W>({ state: { shared } }: ExecContext<W>): number =>
 
 function* x509<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const shown: ((c: Certificate) => string)[] = [];
-  let [path, within, isWhole]: [string | undefined, number | undefined, boolean] = [undefined, undefined, true];
+  let [path, within, isWhole]: [string | undefined, number | undefined, boolean] = [
+    undefined,
+    undefined,
+    true,
+  ];
   for (let i = 0; i < args.length; i++) {
     const name = (args[i] ?? '').replace(/^--?/, '');
     const field = Object.hasOwn(FIELDS, name) ? FIELDS[name] : undefined;
@@ -86,16 +106,24 @@ function* x509<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, 
     else if (name === 'inform' || name === 'nameopt' || name === 'certopt') i++;
     else if (name === 'ext') {
       const wanted = args[++i] ?? '';
-      shown.push((c) => (wanted.includes('subjectAltName') ? extension(c) || 'No extensions in certificate\n' : ''));
+      shown.push((c) =>
+        wanted.includes('subjectAltName') ? extension(c) || 'No extensions in certificate\n' : '',
+      );
     } else {
-      yield* printError(frame, `x509: Unknown option or cipher: ${name}\nx509: Use -help for summary.\n`);
+      yield* printError(
+        frame,
+        `x509: Unknown option or cipher: ${name}\nx509: Use -help for summary.\n`,
+      );
       return 1;
     }
   }
   const text = yield* load(frame, path);
   const certificate = text === undefined ? undefined : firstIn(text);
   if (certificate === undefined) {
-    const what = text === undefined ? 'Could not open file or uri for loading certificate from' : 'Could not read certificate from';
+    const what =
+      text === undefined
+        ? 'Could not open file or uri for loading certificate from'
+        : 'Could not read certificate from';
     yield* printError(frame, `${what} ${path ?? '<stdin>'}\nUnable to load certificate\n`);
     return 1;
   }
@@ -132,16 +160,26 @@ function* verify<W>(frame: ExecContext<W>, args: readonly string[]): Task<number
   for (const path of rest) {
     const certificate = firstIn((yield* load(frame, path)) ?? '');
     if (certificate === undefined) {
-      yield* printError(frame, `Could not open file or uri for loading certificate file from ${path}\n`);
+      yield* printError(
+        frame,
+        `Could not open file or uri for loading certificate file from ${path}\n`,
+      );
       code = 2;
       continue;
     }
     const known = authorities.type === 'ok' ? authorities.value : [];
-    const problem = openSslProblem(certificate, { authorities: known, now: nowOf(frame), host: undefined });
+    const problem = openSslProblem(certificate, {
+      authorities: known,
+      now: nowOf(frame),
+      host: undefined,
+    });
     const text = problem === undefined ? undefined : ERRORS[problem.type];
     if (text === undefined) yield* print(frame, `${path}: OK\n`);
     else {
-      yield* printError(frame, `${nameText(certificate.subject)}\n${text}\nerror ${path}: verification failed\n`);
+      yield* printError(
+        frame,
+        `${nameText(certificate.subject)}\n${text}\nerror ${path}: verification failed\n`,
+      );
       code = 2;
     }
   }
@@ -152,9 +190,17 @@ function* verify<W>(frame: ExecContext<W>, args: readonly string[]): Task<number
 function* rand<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, rest } = optionsOf(args, 'hex base64');
   const count = Number(rest[0]);
-  if (!(count <= RANDOM_BYTES_MAX)) throw unsupported('openssl', `rand ${rest.join(' ')}`, 'use head -c N /dev/urandom');
+  if (!(count <= RANDOM_BYTES_MAX))
+    throw unsupported('openssl', `rand ${rest.join(' ')}`, 'use head -c N /dev/urandom');
   const bytes = openDevice('/dev/urandom', frame.state).take().subarray(0, count);
-  yield* print(frame, flags.has('hex') ? `${toHex(bytes)}\n` : flags.has('base64') ? base64(bytes).replace(/.{1,64}/g, '$&\n') : bytes);
+  yield* print(
+    frame,
+    flags.has('hex')
+      ? `${toHex(bytes)}\n`
+      : flags.has('base64')
+        ? base64(bytes).replace(/.{1,64}/g, '$&\n')
+        : bytes,
+  );
   return 0;
 }
 
@@ -162,14 +208,18 @@ const RANDOM_BYTES_MAX = 4096;
 
 function* inBase64<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, all } = optionsOf(args, 'in: d e A base64');
-  return yield* frame.command(['base64', flags.has('d') ? '-d' : flags.has('A') ? '-w0' : '-w64', ...all('in')], frame);
+  return yield* frame.command(
+    ['base64', flags.has('d') ? '-d' : flags.has('A') ? '-w0' : '-w64', ...all('in')],
+    frame,
+  );
 }
 
 export const openssl: ShellCommand = function* (frame, [command = '', ...args]) {
   if (command === 'x509') return yield* x509(frame, args);
   if (command === 'verify') return yield* verify(frame, args);
   if (command === 'rand') return yield* rand(frame, args);
-  if (command === 'base64' || (command === 'enc' && args.includes('-base64'))) return yield* inBase64(frame, args);
+  if (command === 'base64' || (command === 'enc' && args.includes('-base64')))
+    return yield* inBase64(frame, args);
   yield* printError(
     frame,
     `openssl ${command}: certificates are made with \`play certs\` here; openssl x509 and openssl verify read them\n`,

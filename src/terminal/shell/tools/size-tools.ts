@@ -12,7 +12,13 @@ import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
-const UNITS: Readonly<Record<string, number>> = { k: 1024, K: 1024, M: 1024 ** 2, G: 1024 ** 3, b: 512 };
+const UNITS: Readonly<Record<string, number>> = {
+  k: 1024,
+  K: 1024,
+  M: 1024 ** 2,
+  G: 1024 ** 3,
+  b: 512,
+};
 
 /** `10`, `-1`, `4K`. @throws CommandError */
 export function sizeOf(text: string): number {
@@ -37,12 +43,20 @@ const numfmt: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('numfmt', args, '', 'format: to: from: suffix:');
   const [to, from] = [flags.get('to'), flags.get('from')];
   const [form, decimals] = /^%(?:\.(\d))?f$/.exec(flags.get('format') ?? '%f') ?? [];
-  if (form === undefined) throw unsupported('numfmt', 'this --format', 'use %.2f, and printf for the rest');
-  if (to !== undefined && !/^(?:si|iec|iec-i)$/.test(to)) throw new CommandError(`numfmt: invalid argument '${to}' for '--to'`);
-  for (const line of rest.length > 0 ? rest : yield* readLines([{ name: '-', pipe: frame.streams.stdin }])) {
-    const [, digits, unit = '', binary, after = ''] = /^\s*(\d+(?:\.\d+)?)(?:([KMGTPE])(i)?)?(\s.*)?$/.exec(line) ?? [];
-    if (digits === undefined || (unit !== '' && from === undefined)) throw new CommandError(`numfmt: invalid number: '${line}'`, 2);
-    const value = Number(digits) * (from === 'iec' || binary !== undefined ? 1024 : 1000) ** POWERS.indexOf(unit);
+  if (form === undefined)
+    throw unsupported('numfmt', 'this --format', 'use %.2f, and printf for the rest');
+  if (to !== undefined && !/^(?:si|iec|iec-i)$/.test(to))
+    throw new CommandError(`numfmt: invalid argument '${to}' for '--to'`);
+  for (const line of rest.length > 0
+    ? rest
+    : yield* readLines([{ name: '-', pipe: frame.streams.stdin }])) {
+    const [, digits, unit = '', binary, after = ''] =
+      /^\s*(\d+(?:\.\d+)?)(?:([KMGTPE])(i)?)?(\s.*)?$/.exec(line) ?? [];
+    if (digits === undefined || (unit !== '' && from === undefined))
+      throw new CommandError(`numfmt: invalid number: '${line}'`, 2);
+    const value =
+      Number(digits) *
+      (from === 'iec' || binary !== undefined ? 1024 : 1000) ** POWERS.indexOf(unit);
     yield* print(
       frame,
       `${to === undefined ? Math.ceil(value) : scaled(value, to, decimals === undefined ? undefined : Number(decimals))}${flags.get('suffix') ?? ''}${after}\n`,
@@ -57,13 +71,18 @@ const FILE_BYTES_MAX = 64 << 20;
 const truncate: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('truncate', args, 's:c', 'size=s no-create=c');
   const size = flags.get('s');
-  if (size === undefined || rest.length === 0) throw new CommandError('truncate: usage: truncate -s SIZE FILE...');
+  if (size === undefined || rest.length === 0)
+    throw new CommandError('truncate: usage: truncate -s SIZE FILE...');
   for (const name of rest) {
-    const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
+    const answer = yield* frame.state.shared.host.file({
+      type: 'read',
+      path: resolvePath(name, frame.state.cwd),
+    });
     if (answer.type !== 'data' && flags.has('c')) continue;
     const old = answer.type === 'data' ? answer.data : EMPTY_BYTES;
     const length = Math.max(0, sizeOf(size) + (/^[+-]/.test(size) ? old.length : 0));
-    if (length > FILE_BYTES_MAX) throw new CommandError(`truncate: ${name}: No space left on device`);
+    if (length > FILE_BYTES_MAX)
+      throw new CommandError(`truncate: ${name}: No space left on device`);
     const data = new Uint8Array(length);
     data.set(old.subarray(0, length));
     yield* writeWhole(frame, 'truncate', name, data);
@@ -75,7 +94,8 @@ const NEWLINE = 10;
 
 function endOfLines(data: Bytes, from: number, count: number): number {
   let at = from;
-  for (let n = 0; n < count && at < data.length; n++) at = data.indexOf(NEWLINE, at) + 1 || data.length;
+  for (let n = 0; n < count && at < data.length; n++)
+    at = data.indexOf(NEWLINE, at) + 1 || data.length;
   return at;
 }
 

@@ -27,7 +27,10 @@ const [NETWORK_FAILURE, SERVER_ERROR] = [4, 8];
 
 export const wget: ShellCommand = function* (frame, args) {
   if (!args.some((word) => /^(?:https?:\/\/)?[^/]+:\d+(?:\/|$)/.test(word))) {
-    yield* printError(frame, `wget: nothing is fetched from the network: ${THERE}; curl and http talk to the members\n`);
+    yield* printError(
+      frame,
+      `wget: nothing is fetched from the network: ${THERE}; curl and http talk to the members\n`,
+    );
     return 0;
   }
   const { flags, all, rest } = readOptions(
@@ -38,9 +41,16 @@ export const wget: ShellCommand = function* (frame, args) {
   );
   const [url = ''] = rest;
   if (rest.length > 1) throw unsupported('wget', 'a second address', 'use a loop');
-  const output = flags.has('spider') ? '/dev/null' : (flags.get('O') ?? /:\d.*\/([^/]+)$/.exec(url)?.[1] ?? 'index.html');
-  const passed = Object.entries(OF_CURL).flatMap(([letter, flag]) => all(letter).flatMap((value) => [flag, value]));
+  const output = flags.has('spider')
+    ? '/dev/null'
+    : (flags.get('O') ?? /:\d.*\/([^/]+)$/.exec(url)?.[1] ?? 'index.html');
+  const passed = Object.entries(OF_CURL).flatMap(([letter, flag]) =>
+    all(letter).flatMap((value) => [flag, value]),
+  );
   const switches = `-fsL${flags.has('q') ? '' : 'S'}${flags.has('no-check-certificate') ? 'k' : ''}`;
-  const code = yield* frame.command(['command', 'curl', switches, ...passed, ...(output === '-' ? [] : ['-o', output]), url], frame);
+  const code = yield* frame.command(
+    ['command', 'curl', switches, ...passed, ...(output === '-' ? [] : ['-o', output]), url],
+    frame,
+  );
   return code === 0 ? 0 : code === CURL_HTTP_ERROR ? SERVER_ERROR : NETWORK_FAILURE;
 };

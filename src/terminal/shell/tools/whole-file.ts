@@ -8,11 +8,25 @@ import { sentence } from '#terminal/shell/words/file-words.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** @throws CommandError */
-export function* writeWhole<W>({ state }: ExecContext<W>, tool: string, name: string, data: Bytes): Task<void, W> {
-  const answer = yield* state.shared.host.file({ type: 'write', path: resolvePath(name, state.cwd), data, append: false });
-  if (answer.type === 'error') throw new CommandError(`${tool}: ${name}: ${sentence(answer.message)}`);
+export function* writeWhole<W>(
+  { state }: ExecContext<W>,
+  tool: string,
+  name: string,
+  data: Bytes,
+): Task<void, W> {
+  const answer = yield* state.shared.host.file({
+    type: 'write',
+    path: resolvePath(name, state.cwd),
+    data,
+    append: false,
+  });
+  if (answer.type === 'error')
+    throw new CommandError(`${tool}: ${name}: ${sentence(answer.message)}`);
 }
 
 export function* exists<W>({ state }: ExecContext<W>, name: string): Task<boolean, W> {
-  return (yield* state.shared.host.file({ type: 'list', path: resolvePath(name, state.cwd) })).type === 'names';
+  return (
+    (yield* state.shared.host.file({ type: 'list', path: resolvePath(name, state.cwd) })).type ===
+    'names'
+  );
 }

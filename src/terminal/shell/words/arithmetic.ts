@@ -20,13 +20,21 @@ export interface NumberVariables {
 const DEPTH_MAX = 200;
 
 /** @throws ArithmeticProblem */
-export function evaluate(node: ArithmeticExpression, variables: NumberVariables, depth = 0): bigint {
+export function evaluate(
+  node: ArithmeticExpression,
+  variables: NumberVariables,
+  depth = 0,
+): bigint {
   if (depth > DEPTH_MAX) throw new ArithmeticProblem('expression nested too deeply');
   const of = (inner: ArithmeticExpression): bigint => evaluate(inner, variables, depth + 1);
   switch (node.type) {
     case 'ArithmeticWord':
     case 'ArithmeticCommandExpansion':
-      return numberOf(variables.word(node) ?? (node.type === 'ArithmeticWord' ? node.value : ''), variables, 0);
+      return numberOf(
+        variables.word(node) ?? (node.type === 'ArithmeticWord' ? node.value : ''),
+        variables,
+        0,
+      );
     case 'ArithmeticGroup':
       return of(node.expression);
     case 'ArithmeticTernary':
@@ -39,7 +47,10 @@ export function evaluate(node: ArithmeticExpression, variables: NumberVariables,
 }
 
 /** An expression as a text again, with its words as they were expanded. */
-export function writtenOut(node: ArithmeticExpression, words: ReadonlyMap<ArithmeticExpression, string>): string {
+export function writtenOut(
+  node: ArithmeticExpression,
+  words: ReadonlyMap<ArithmeticExpression, string>,
+): string {
   const of = (inner: ArithmeticExpression): string => writtenOut(inner, words);
   switch (node.type) {
     case 'ArithmeticWord':
@@ -50,7 +61,9 @@ export function writtenOut(node: ArithmeticExpression, words: ReadonlyMap<Arithm
     case 'ArithmeticTernary':
       return `${of(node.test)} ? ${of(node.consequent)} : ${of(node.alternate)}`;
     case 'ArithmeticUnary':
-      return node.prefix ? `${node.operator} ${of(node.operand)}` : of(node.operand) + node.operator;
+      return node.prefix
+        ? `${node.operator} ${of(node.operand)}`
+        : of(node.operand) + node.operator;
     case 'ArithmeticBinary':
       return `${of(node.left)} ${node.operator} ${of(node.right)}`;
   }
@@ -71,13 +84,16 @@ function inBase(digits: string, base: number): bigint {
 /** By squaring, so that no step grows beyond 64 bits. */
 function power(base: bigint, exponent: bigint): bigint {
   if (exponent < 0n) throw new ArithmeticProblem('exponent less than 0');
-  return exponent === 0n ? 1n : wrapped(power(wrapped(base * base), exponent / 2n) * (exponent % 2n === 1n ? base : 1n));
+  return exponent === 0n
+    ? 1n
+    : wrapped(power(wrapped(base * base), exponent / 2n) * (exponent % 2n === 1n ? base : 1n));
 }
 
 function numberOf(text: string, variables: NumberVariables, hops: number): bigint {
   const trimmed = text.trim();
   if (trimmed === '') return 0n;
-  if (/^[+-]\d/.test(trimmed)) return (trimmed.startsWith('-') ? -1n : 1n) * numberOf(trimmed.slice(1), variables, hops);
+  if (/^[+-]\d/.test(trimmed))
+    return (trimmed.startsWith('-') ? -1n : 1n) * numberOf(trimmed.slice(1), variables, hops);
   if (/^\d+$/.test(trimmed)) return inBase(trimmed, trimmed.startsWith('0') ? 8 : 10);
   const [, base = '16', digits] = /^(?:(\d{1,2})#|0[xX])([0-9a-zA-Z]+)$/.exec(trimmed) ?? [];
   if (digits !== undefined) return inBase(digits, Number(base));
@@ -99,7 +115,11 @@ function assignTo(node: ArithmeticExpression, value: bigint, variables: NumberVa
 
 type Of = (inner: ArithmeticExpression) => bigint;
 
-function unary(node: Extract<ArithmeticExpression, { readonly type: 'ArithmeticUnary' }>, variables: NumberVariables, of: Of): bigint {
+function unary(
+  node: Extract<ArithmeticExpression, { readonly type: 'ArithmeticUnary' }>,
+  variables: NumberVariables,
+  of: Of,
+): bigint {
   switch (node.operator) {
     case '-':
       return -of(node.operand);
@@ -123,7 +143,11 @@ function unary(node: Extract<ArithmeticExpression, { readonly type: 'ArithmeticU
 
 const truth = (value: boolean): bigint => (value ? 1n : 0n);
 
-function binary(node: Extract<ArithmeticExpression, { readonly type: 'ArithmeticBinary' }>, variables: NumberVariables, of: Of): bigint {
+function binary(
+  node: Extract<ArithmeticExpression, { readonly type: 'ArithmeticBinary' }>,
+  variables: NumberVariables,
+  of: Of,
+): bigint {
   const { operator } = node;
   if (operator === '&&') return truth(of(node.left) !== 0n && of(node.right) !== 0n);
   if (operator === '||') return truth(of(node.left) !== 0n || of(node.right) !== 0n);

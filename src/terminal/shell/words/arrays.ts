@@ -54,7 +54,8 @@ export class ShellArray {
   /** @throws CommandError */
   set(key: string, value: string): void {
     const isNew = !this.#items.has(key);
-    if (isNew && this.#items.size >= ITEMS_MAX) throw new CommandError(`an array has at most ${ITEMS_MAX} items`);
+    if (isNew && this.#items.size >= ITEMS_MAX)
+      throw new CommandError(`an array has at most ${ITEMS_MAX} items`);
     this.#items.set(key, value.slice(0, VALUE_LENGTH_MAX));
     if (this.named || !isNew) return;
     const isLast = Number(key) >= this.#next;

@@ -10,11 +10,24 @@ import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { expandOne, expandWords, itemKey } from '#terminal/shell/words/expand.ts';
 import { integerIn, keyIn } from '#terminal/shell/words/numbers.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
-import { arrayNamed, makeLocal, ownArray, putArray, setVariable, variable } from '#terminal/shell/state.ts';
+import {
+  arrayNamed,
+  makeLocal,
+  ownArray,
+  putArray,
+  setVariable,
+  variable,
+} from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** Commands whose arguments are assignments. */
-export const DECLARING: ReadonlySet<string> = new Set(['declare', 'typeset', 'local', 'readonly', 'export']);
+export const DECLARING: ReadonlySet<string> = new Set([
+  'declare',
+  'typeset',
+  'local',
+  'readonly',
+  'export',
+]);
 
 /** Those whose names are the function's own. */
 export const DECLARING_LOCALLY: ReadonlySet<string> = new Set(['declare', 'typeset', 'local']);
@@ -22,16 +35,28 @@ export const DECLARING_LOCALLY: ReadonlySet<string> = new Set(['declare', 'types
 /** In `PATH=$PATH:~/bin` the tilde counts too. */
 function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   const withHomes = <T extends { readonly text: string; readonly value: string }>(plain: T): T =>
-    plain.text.includes(':~/') ? { ...plain, value: plain.value.replaceAll(':~/', `:${variable(frame.state, 'HOME') ?? ''}/`) } : plain;
+    plain.text.includes(':~/')
+      ? {
+          ...plain,
+          value: plain.value.replaceAll(':~/', `:${variable(frame.state, 'HOME') ?? ''}/`),
+        }
+      : plain;
   if (!word.text.includes(':~/')) return expandOne(frame, word);
-  const parts = word.parts ?? [{ type: 'Literal', text: word.text, value: word.value, pos: word.pos, end: word.end }];
-  return expandOne(frame, { ...word, parts: parts.map((part) => (part.type === 'Literal' ? withHomes(part) : part)) });
+  const parts = word.parts ?? [
+    { type: 'Literal', text: word.text, value: word.value, pos: word.pos, end: word.end },
+  ];
+  return expandOne(frame, {
+    ...word,
+    parts: parts.map((part) => (part.type === 'Literal' ? withHomes(part) : part)),
+  });
 }
 
 /** The text of a plain assignment's value. */
 export function* assignedText<W>(part: Assignment, frame: ExecContext<W>): Task<string, W> {
-  if (part.value.type !== 'Word') throw new CommandError(`${part.text}: an array is not handed to a command`);
-  if (part.index !== undefined) throw new CommandError(`${part.text}: an item of an array is not handed to a command`);
+  if (part.value.type !== 'Word')
+    throw new CommandError(`${part.text}: an array is not handed to a command`);
+  if (part.index !== undefined)
+    throw new CommandError(`${part.text}: an item of an array is not handed to a command`);
   return yield* expandAssigned(frame, part.value);
 }
 
@@ -40,24 +65,43 @@ export function* assign<W>(part: Assignment, frame: ExecContext<W>, named = fals
   const { state } = frame;
   const { name, value, index, append = false } = part;
   if (value.type === 'ArrayValue') {
-    if (index !== undefined) throw new CommandError(`${part.text}: cannot assign list to array member`);
-    yield* assignArray(name, value, frame, { append, named: named || arrayNamed(state, name)?.named === true });
+    if (index !== undefined)
+      throw new CommandError(`${part.text}: cannot assign list to array member`);
+    yield* assignArray(name, value, frame, {
+      append,
+      named: named || arrayNamed(state, name)?.named === true,
+    });
   } else if (index === undefined) {
     const text = yield* expandAssigned(frame, value);
-    if (state.variables.get(name)?.fixed === true && !state.isFile) throw new EndingProblem(`${name}: readonly variable`);
+    if (state.variables.get(name)?.fixed === true && !state.isFile)
+      throw new EndingProblem(`${name}: readonly variable`);
     if (state.variables.get(name)?.isInteger === true)
-      setVariable(state, name, String(integerIn(frame, text) + (append ? integerIn(frame, name) : 0n)));
-    else setVariable(state, name, append ? mergeRawBytes((variable(state, name) ?? '') + text) : text);
+      setVariable(
+        state,
+        name,
+        String(integerIn(frame, text) + (append ? integerIn(frame, name) : 0n)),
+      );
+    else
+      setVariable(state, name, append ? mergeRawBytes((variable(state, name) ?? '') + text) : text);
   } else yield* assignItem(name, index, value, frame, append);
 }
 
-function* assignItem<W>(name: string, index: Word, value: Word, frame: ExecContext<W>, append: boolean): Task<void, W> {
+function* assignItem<W>(
+  name: string,
+  index: Word,
+  value: Word,
+  frame: ExecContext<W>,
+  append: boolean,
+): Task<void, W> {
   const { state } = frame;
   const key = yield* itemKey(frame, name, index);
   const text = yield* expandOne(frame, value);
   const array = ownArray(state, name);
   const old = append ? (array.items.get(key) ?? '') : '';
-  array.set(key, array.isInteger ? String(integerIn(frame, old) + integerIn(frame, text)) : old + text);
+  array.set(
+    key,
+    array.isInteger ? String(integerIn(frame, old) + integerIn(frame, text)) : old + text,
+  );
 }
 
 interface Element {
@@ -77,12 +121,18 @@ function* assignArray<W>(
   for (const element of value.elements) {
     const placed = element.text.startsWith('[') ? placedElement(element.text) : undefined;
     if (placed === undefined) {
-      if (named) throw new CommandError(`${name}: ${element.text}: must use subscript when assigning associative array`);
+      if (named)
+        throw new CommandError(
+          `${name}: ${element.text}: must use subscript when assigning associative array`,
+        );
       elements.push({ index: undefined, texts: yield* expandWords(frame, [element]) });
       continue;
     }
     const inner = { ...frame, source: `_${element.text}` };
-    elements.push({ index: yield* expandOne(inner, placed.index), texts: [yield* expandOne(inner, placed.value)] });
+    elements.push({
+      index: yield* expandOne(inner, placed.index),
+      texts: [yield* expandOne(inner, placed.value)],
+    });
   }
   const array = append ? ownArray(frame.state, name, named) : new ShellArray(named);
   array.isInteger = arrayNamed(frame.state, name)?.isInteger === true;
@@ -98,8 +148,17 @@ function* assignArray<W>(
 function placedElement(text: string): { readonly index: Word; readonly value: Word } | undefined {
   const { commands, errors = [] } = parse(`_${text}`);
   const command = commands[0]?.command;
-  const only = command?.type === 'Command' && command.name === undefined && command.prefix.length === 1 ? command.prefix[0] : undefined;
-  if (errors.length > 0 || commands.length !== 1 || only?.type !== 'Assignment' || only.index === undefined || only.value.type !== 'Word')
+  const only =
+    command?.type === 'Command' && command.name === undefined && command.prefix.length === 1
+      ? command.prefix[0]
+      : undefined;
+  if (
+    errors.length > 0 ||
+    commands.length !== 1 ||
+    only?.type !== 'Assignment' ||
+    only.index === undefined ||
+    only.value.type !== 'Word'
+  )
     return undefined;
   return { index: only.index, value: only.value };
 }
@@ -108,8 +167,13 @@ function placedElement(text: string): { readonly index: Word; readonly value: Wo
  * Does what concerns arrays in `declare -A m=([k]=v)` and the like.
  * @returns the arguments that are left for the command; undefined if all was done
  */
-export function* declareArrays<W>(command: Command, frame: ExecContext<W>): Task<Command['args'] | undefined, W> {
-  const flags = command.args.flatMap((each) => (each.type === 'Word' && /^-[A-Za-z]+$/.test(each.value) ? [each.value] : []));
+export function* declareArrays<W>(
+  command: Command,
+  frame: ExecContext<W>,
+): Task<Command['args'] | undefined, W> {
+  const flags = command.args.flatMap((each) =>
+    each.type === 'Word' && /^-[A-Za-z]+$/.test(each.value) ? [each.value] : [],
+  );
   const has = (letter: string): boolean => flags.some((flag) => flag.includes(letter));
   const named = has('A');
   const isArray = named || has('a');
@@ -124,7 +188,10 @@ export function* declareArrays<W>(command: Command, frame: ExecContext<W>): Task
   const left: Command['args'][number][] = [];
   let isDone = false;
   for (const each of command.args) {
-    if (each.type === 'Assignment' && (isArray || each.index !== undefined || each.value.type === 'ArrayValue')) {
+    if (
+      each.type === 'Assignment' &&
+      (isArray || each.index !== undefined || each.value.type === 'ArrayValue')
+    ) {
       yield* declare(each.name, each);
       isDone = true;
     } else if (isArray && each.type === 'Word' && !each.value.startsWith('-')) {
@@ -133,14 +200,18 @@ export function* declareArrays<W>(command: Command, frame: ExecContext<W>): Task
     } else left.push(each);
   }
   if (isDone) readOptions(`${command.name?.text ?? ''} of an array`, flags, 'aAgrxi');
-  return isDone && left.every((each) => each.type === 'Word' && each.value.startsWith('-')) ? undefined : left;
+  return isDone && left.every((each) => each.type === 'Word' && each.value.startsWith('-'))
+    ? undefined
+    : left;
 }
 
 function declareArray<W>({ state }: ExecContext<W>, name: string, named: boolean): void {
-  if (!/^[A-Za-z_]\w*$/.test(name)) throw new CommandError(`declare: ${name}: not a valid identifier`);
+  if (!/^[A-Za-z_]\w*$/.test(name))
+    throw new CommandError(`declare: ${name}: not a valid identifier`);
   const known = arrayNamed(state, name);
   if (named && known?.named === false && known.items.size > 0)
     throw new CommandError(`declare: ${name}: cannot convert indexed to associative array`);
-  if (!named && known?.named === true) throw new CommandError(`declare: ${name}: cannot convert associative to indexed array`);
+  if (!named && known?.named === true)
+    throw new CommandError(`declare: ${name}: cannot convert associative to indexed array`);
   putArray(state, name, known?.named === named ? known : new ShellArray(named));
 }

@@ -21,7 +21,9 @@ function reread(text: string): Word | undefined {
 
 function spread(word: Word, out: string[]): void {
   const parts = word.parts ?? [];
-  const at = parts.findIndex((part) => part.type === 'BraceExpansion' && alternatives(part.text) !== undefined);
+  const at = parts.findIndex(
+    (part) => part.type === 'BraceExpansion' && alternatives(part.text) !== undefined,
+  );
   const brace = parts[at];
   if (brace === undefined) {
     if (out.length >= WORDS_MAX) throw new CommandError(`braces make at most ${WORDS_MAX} words`);
@@ -50,7 +52,8 @@ function spread(word: Word, out: string[]): void {
 function alternatives(text: string): readonly string[] | undefined {
   const inner = text.slice(1, -1);
   const range = /^(-?\d+|[A-Za-z])\.\.(-?\d+|[A-Za-z])(?:\.\.(-?\d+))?$/.exec(inner);
-  if (range !== null) return sequence(range[1] ?? '', range[2] ?? '', Math.abs(Number(range[3] ?? '1')) || 1);
+  if (range !== null)
+    return sequence(range[1] ?? '', range[2] ?? '', Math.abs(Number(range[3] ?? '1')) || 1);
   const choices = splitTop(inner);
   return choices.length > 1 ? choices : undefined;
 }
@@ -59,11 +62,17 @@ function sequence(from: string, to: string, step: number): readonly string[] | u
   const numbers = /\d/.test(from) && /\d/.test(to);
   if (!numbers && (/\d/.test(from) || /\d/.test(to))) return undefined;
   const [a, b] = numbers ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];
-  if (Math.abs(b - a) / step > WORDS_MAX) throw new CommandError(`braces make at most ${WORDS_MAX} words`);
-  const width = numbers && [from, to].some((n) => /^-?0\d/.test(n)) ? Math.max(from.length, to.length) : 0;
+  if (Math.abs(b - a) / step > WORDS_MAX)
+    throw new CommandError(`braces make at most ${WORDS_MAX} words`);
+  const width =
+    numbers && [from, to].some((n) => /^-?0\d/.test(n)) ? Math.max(from.length, to.length) : 0;
   const out: string[] = [];
   for (let n = a; a <= b ? n <= b : n >= b; n += a <= b ? step : -step)
-    out.push(numbers ? (n < 0 ? '-' : '') + String(Math.abs(n)).padStart(width - (n < 0 ? 1 : 0), '0') : String.fromCharCode(n));
+    out.push(
+      numbers
+        ? (n < 0 ? '-' : '') + String(Math.abs(n)).padStart(width - (n < 0 ? 1 : 0), '0')
+        : String.fromCharCode(n),
+    );
   return out;
 }
 

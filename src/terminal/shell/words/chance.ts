@@ -38,7 +38,11 @@ export class DevicePipe extends Pipe {
     if (this.#left <= 0) return this.end();
     this.#left -= PIECE_BYTES;
     const random = this.#random;
-    this.write(random === undefined ? new Uint8Array(PIECE_BYTES) : Uint8Array.from({ length: PIECE_BYTES }, () => random.nextBelow(256)));
+    this.write(
+      random === undefined
+        ? new Uint8Array(PIECE_BYTES)
+        : Uint8Array.from({ length: PIECE_BYTES }, () => random.nextBelow(256)),
+    );
   }
 
   override get isReadable(): boolean {

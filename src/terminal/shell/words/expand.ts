@@ -9,8 +9,22 @@ import { randomNumber } from '#terminal/shell/words/chance.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { evaluated, integerIn, keyIn, numberIn } from '#terminal/shell/words/numbers.ts';
 import { applyOperation } from '#terminal/shell/words/parameter.ts';
-import { isPattern, matchesPattern, patternFlags, patternOf, textOf, type PatternPiece } from '#terminal/shell/words/pattern.ts';
-import { arrayNamed, endingCode, variable, namesWith, type ShellState, SHELL_PID } from '#terminal/shell/state.ts';
+import {
+  isPattern,
+  matchesPattern,
+  patternFlags,
+  patternOf,
+  textOf,
+  type PatternPiece,
+} from '#terminal/shell/words/pattern.ts';
+import {
+  arrayNamed,
+  endingCode,
+  variable,
+  namesWith,
+  type ShellState,
+  SHELL_PID,
+} from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
@@ -34,13 +48,16 @@ class Fields {
 
   /** All as one word, with blanks between the items of an array. */
   joined(): readonly PatternPiece[] {
-    return this.done.flatMap((field, i) => (i === 0 ? field : [{ text: ' ', literal: true }, ...field]));
+    return this.done.flatMap((field, i) =>
+      i === 0 ? field : [{ text: ' ', literal: true }, ...field],
+    );
   }
 
   close(): void {
     if (this.#open !== undefined) this.done.push(this.#open);
     this.#open = undefined;
-    if (this.done.length > FIELDS_MAX) throw new CommandError(`a command has at most ${FIELDS_MAX} words`);
+    if (this.done.length > FIELDS_MAX)
+      throw new CommandError(`a command has at most ${FIELDS_MAX} words`);
   }
 
   /**
@@ -91,7 +108,10 @@ export function* expandOne<W>(frame: ExecContext<W>, word: Word): Task<string, W
 }
 
 /** The same with what of it is a pattern. */
-export function* expandPattern<W>(frame: ExecContext<W>, word: Word): Task<readonly PatternPiece[], W> {
+export function* expandPattern<W>(
+  frame: ExecContext<W>,
+  word: Word,
+): Task<readonly PatternPiece[], W> {
   const fields = new Fields();
   fields.add('');
   yield* addWord(frame, word, fields, 'whole');
@@ -106,7 +126,12 @@ function* expandFields<W>(frame: ExecContext<W>, word: Word): Task<PatternPiece[
   return fields.done;
 }
 
-function* addWord<W>(frame: ExecContext<W>, word: Word, fields: Fields, quoting: Quoting): Task<void, W> {
+function* addWord<W>(
+  frame: ExecContext<W>,
+  word: Word,
+  fields: Fields,
+  quoting: Quoting,
+): Task<void, W> {
   const { parts } = word;
   if (parts === undefined) {
     fields.add(withHome(frame, word, quoting));
@@ -119,7 +144,11 @@ function* addWord<W>(frame: ExecContext<W>, word: Word, fields: Fields, quoting:
 }
 
 /** `~` and `~/…` at the beginning of a word, and in an argument that looks like an assignment: `of=~/x`. */
-function withHome<W>({ state }: ExecContext<W>, { value, text }: Pick<Word, 'value' | 'text'>, quoting: Quoting): string {
+function withHome<W>(
+  { state }: ExecContext<W>,
+  { value, text }: Pick<Word, 'value' | 'text'>,
+  quoting: Quoting,
+): string {
   const tilde = quoting === 'split' ? /^(?:[A-Za-z_]\w*=)?~(?:\/|$)/ : /^~(?:\/|$)/;
   return tilde.test(text) ? value.replace('~', () => variable(state, 'HOME') ?? HOME) : value;
 }
@@ -129,8 +158,10 @@ type Quoting = 'split' | 'whole' | 'quoted';
 
 /** `${!name}` where the name's value is `a[1]` or `a[@]`: the expansion of that. */
 function direct<W>({ state }: ExecContext<W>, part: WordPart): WordPart {
-  if (part.type !== 'ParameterExpansion' || part.prefix !== '!' || part.index !== undefined) return part;
-  const [, parameter, text = ''] = /^(\w+)\[(.+)\]$/.exec(valueOf(state, part.parameter) ?? '') ?? [];
+  if (part.type !== 'ParameterExpansion' || part.prefix !== '!' || part.index !== undefined)
+    return part;
+  const [, parameter, text = ''] =
+    /^(\w+)\[(.+)\]$/.exec(valueOf(state, part.parameter) ?? '') ?? [];
   if (parameter === undefined) return part;
   return {
     ...part,
@@ -140,11 +171,18 @@ function direct<W>({ state }: ExecContext<W>, part: WordPart): WordPart {
   };
 }
 
-function* addPart<W>(frame: ExecContext<W>, written: WordPart, fields: Fields, quoting: Quoting): Task<void, W> {
+function* addPart<W>(
+  frame: ExecContext<W>,
+  written: WordPart,
+  fields: Fields,
+  quoting: Quoting,
+): Task<void, W> {
   const part = direct(frame, written);
   const quoted = quoting !== 'split';
   const put = (text: string): void =>
-    quoted ? fields.add(text, quoting === 'quoted') : fields.split(text, variable(frame.state, 'IFS') ?? ' \t\n');
+    quoted
+      ? fields.add(text, quoting === 'quoted')
+      : fields.split(text, variable(frame.state, 'IFS') ?? ' \t\n');
   const putEach = (items: readonly string[]): void => {
     for (const [i, item] of items.entries()) {
       if (i > 0) fields.close();
@@ -161,7 +199,11 @@ function* addPart<W>(frame: ExecContext<W>, written: WordPart, fields: Fields, q
     case 'LocaleString': {
       const [only] = part.parts.length === 1 ? part.parts.map((inner) => direct(frame, inner)) : [];
       if (only !== undefined && isAllArguments(only)) return addArguments(frame, fields);
-      if (only?.type === 'ParameterExpansion' && isAllItems(only) && takenWord(frame, only) !== undefined)
+      if (
+        only?.type === 'ParameterExpansion' &&
+        isAllItems(only) &&
+        takenWord(frame, only) !== undefined
+      )
         return yield* addPart(frame, only, fields, 'quoted');
       if (only?.type === 'ParameterExpansion' && (isAllItems(only) || isChangedArguments(only)))
         return addItems(joinedIfStar(frame, only, yield* itemsOf(frame, only)), fields);
@@ -173,7 +215,9 @@ function* addPart<W>(frame: ExecContext<W>, written: WordPart, fields: Fields, q
     case 'ExtendedGlob':
       return yield* addGlob(frame, part, fields);
     case 'ProcessSubstitution':
-      return fields.add(part.script === undefined ? '' : frame.stream(part.script, frame, part.operator === '>'));
+      return fields.add(
+        part.script === undefined ? '' : frame.stream(part.script, frame, part.operator === '>'),
+      );
     case 'BraceExpansion':
       return fields.add(part.text); // what expandBraces left is no expansion
     case 'SimpleExpansion':
@@ -191,14 +235,17 @@ function* addPart<W>(frame: ExecContext<W>, written: WordPart, fields: Fields, q
         return;
       }
       if (isAllArguments(part)) return putEach(frame.state.args);
-      if (isChangedArguments(part) && quoted) return putEach(joinedIfStar(frame, part, yield* itemsOf(frame, part)));
+      if (isChangedArguments(part) && quoted)
+        return putEach(joinedIfStar(frame, part, yield* itemsOf(frame, part)));
       if (isAllItems(part) || isChangedArguments(part)) return putEach(yield* itemsOf(frame, part));
       return put(yield* parameterValue(frame, part));
     }
     case 'CommandExpansion':
       return put(part.script === undefined ? '' : yield* frame.substitute(part.script, frame));
     case 'ArithmeticExpansion':
-      return put(String(part.expression === undefined ? 0 : yield* arithmetic(frame, part.expression)));
+      return put(
+        String(part.expression === undefined ? 0 : yield* arithmetic(frame, part.expression)),
+      );
   }
 }
 
@@ -221,9 +268,19 @@ function* addGlob<W>(
 }
 
 /** The word of `${a:+word}` or `${a:-word}`, if it is what the expansion comes to. */
-function takenWord<W>({ state }: ExecContext<W>, { parameter, prefix, index, operation }: ParameterExpansionPart): Word | undefined {
-  if (operation?.type !== 'Default' || prefix !== undefined || !/^\w+$/.test(parameter) || (index?.text ?? '@') !== '@') return undefined;
-  const items = index === undefined ? [] : [...(arrayNamed(state, parameter)?.items.values() ?? [])];
+function takenWord<W>(
+  { state }: ExecContext<W>,
+  { parameter, prefix, index, operation }: ParameterExpansionPart,
+): Word | undefined {
+  if (
+    operation?.type !== 'Default' ||
+    prefix !== undefined ||
+    !/^\w+$/.test(parameter) ||
+    (index?.text ?? '@') !== '@'
+  )
+    return undefined;
+  const items =
+    index === undefined ? [] : [...(arrayNamed(state, parameter)?.items.values() ?? [])];
   const value = items.length === 0 ? valueOf(state, parameter) : items.join(' ');
   const isMissing = value === undefined || (value === '' && operation.operator.startsWith(':'));
   return operation.operator.endsWith(isMissing ? '-' : '+') ? operation.operand : undefined;
@@ -231,13 +288,21 @@ function takenWord<W>({ state }: ExecContext<W>, { parameter, prefix, index, ope
 
 /** Of a variable or an argument. */
 const valueOf = <W>(state: ShellState<W>, name: string): string | undefined =>
-  name === '0' ? state.name : /^\d+$/.test(name) ? state.args[Number(name) - 1] : variable(state, name);
+  name === '0'
+    ? state.name
+    : /^\d+$/.test(name)
+      ? state.args[Number(name) - 1]
+      : variable(state, name);
 
 const isAllArguments = (part: WordPart): boolean =>
   (part.type === 'SimpleExpansion' && part.text === '$@') ||
-  (part.type === 'ParameterExpansion' && part.parameter === '@' && part.operation === undefined && part.prefix === undefined);
+  (part.type === 'ParameterExpansion' &&
+    part.parameter === '@' &&
+    part.operation === undefined &&
+    part.prefix === undefined);
 
-const addArguments = <W>(frame: ExecContext<W>, fields: Fields): void => addItems(frame.state.args, fields);
+const addArguments = <W>(frame: ExecContext<W>, fields: Fields): void =>
+  addItems(frame.state.args, fields);
 
 function addItems(items: readonly string[], fields: Fields): void {
   for (const [i, item] of items.entries()) {
@@ -248,7 +313,8 @@ function addItems(items: readonly string[], fields: Fields): void {
 
 /** `${a[@]}` and, for its indexes, `${!a[@]}`; `${!ETCD_@}` for names. */
 const isAllItems = (part: ParameterExpansionPart): boolean =>
-  (part.index?.text === '@' && part.prefix !== '#') || (part.operation?.type === 'Names' && part.operation.operator === '@');
+  (part.index?.text === '@' && part.prefix !== '#') ||
+  (part.operation?.type === 'Names' && part.operation.operator === '@');
 
 /** `${@:2}`, `${*%.db}`: the arguments, cut or changed. */
 const isChangedArguments = (part: ParameterExpansionPart): boolean =>
@@ -258,25 +324,40 @@ const isChangedArguments = (part: ParameterExpansionPart): boolean =>
   part.index === undefined;
 
 /** `"${*:2}"` is one word. */
-const joinedIfStar = <W>(frame: ExecContext<W>, { parameter }: ParameterExpansionPart, items: readonly string[]): readonly string[] =>
+const joinedIfStar = <W>(
+  frame: ExecContext<W>,
+  { parameter }: ParameterExpansionPart,
+  items: readonly string[],
+): readonly string[] =>
   parameter === '*' ? [items.join((variable(frame.state, 'IFS') ?? ' ').slice(0, 1))] : items;
 
 /** What `${a[@]}`, `${a[@]:1:2}`, `${a[@]%.x}`, `${!a[@]}` stand for; a plain variable is an array of one. */
-function* itemsOf<W>(frame: ExecContext<W>, { parameter, prefix, operation }: ParameterExpansionPart): Task<readonly string[], W> {
+function* itemsOf<W>(
+  frame: ExecContext<W>,
+  { parameter, prefix, operation }: ParameterExpansionPart,
+): Task<readonly string[], W> {
   if (operation?.type === 'Names') return namesWith(frame.state, parameter);
   const isArguments = parameter === '@' || parameter === '*';
   const array = isArguments ? undefined : arrayNamed(frame.state, parameter);
   if (prefix === '!') return Array.from(array?.items.keys() ?? []);
   // A slice of the arguments counts from `$0` on.
   const first = operation?.type === 'Slice' ? [frame.state.name] : [];
-  const items = isArguments ? [...first, ...frame.state.args] : Array.from(array?.items.values() ?? []);
+  const items = isArguments
+    ? [...first, ...frame.state.args]
+    : Array.from(array?.items.values() ?? []);
   if (operation === undefined) return items;
   if (operation.type === 'Slice') {
     const from = numberIn(frame, yield* expandOne(frame, operation.offset));
-    const length = operation.length === undefined ? Infinity : numberIn(frame, yield* expandOne(frame, operation.length));
+    const length =
+      operation.length === undefined
+        ? Infinity
+        : numberIn(frame, yield* expandOne(frame, operation.length));
     const index = from < 0 ? Number(array?.keyOf(from) ?? items.length + from) : from;
     if (index < 0) return [];
-    const begin = array?.named === false ? [...array.items.keys()].filter((key) => Number(key) < index).length : index;
+    const begin =
+      array?.named === false
+        ? [...array.items.keys()].filter((key) => Number(key) < index).length
+        : index;
     return items.slice(begin, begin + length);
   }
   const of = (value: string | undefined): Task<string, W> =>
@@ -312,7 +393,8 @@ export function specialValue<W>(frame: ExecContext<W>, name: string): string {
       return String(randomNumber(state));
     default: {
       const value = valueOf(state, name);
-      if (value === undefined && state.options.has('u')) throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
+      if (value === undefined && state.options.has('u'))
+        throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
       return value ?? '';
     }
   }
@@ -323,16 +405,26 @@ function* parameterValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart)
   if (part.index !== undefined) return yield* itemValue(frame, part, part.index);
   const name = part.prefix === '!' ? specialValue(frame, part.parameter) : part.parameter;
   const { operation } = part;
-  const unset = operation?.type === 'Default' && /^\w+$/.test(name) && valueOf(frame.state, name) === undefined;
+  const unset =
+    operation?.type === 'Default' && /^\w+$/.test(name) && valueOf(frame.state, name) === undefined;
   const value = unset ? '' : specialValue(frame, name);
-  if (part.prefix === '#') return String(name === '@' || name === '*' ? frame.state.args.length : Array.from(value).length);
+  if (part.prefix === '#')
+    return String(
+      name === '@' || name === '*' ? frame.state.args.length : Array.from(value).length,
+    );
   if (operation === undefined) return value;
   if (operation.type === 'Transform' && part.text.endsWith('@Q}')) return inSingleQuotes(value);
-  return yield* applyOperation(frame, name, unset ? undefined : value, operation, (word) => expandPattern(frame, word));
+  return yield* applyOperation(frame, name, unset ? undefined : value, operation, (word) =>
+    expandPattern(frame, word),
+  );
 }
 
 /** `${a[1]}`, `${a[*]}`, `${#a[@]}`. */
-function* itemValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart, index: Word): Task<string, W> {
+function* itemValue<W>(
+  frame: ExecContext<W>,
+  part: ParameterExpansionPart,
+  index: Word,
+): Task<string, W> {
   const { parameter, prefix, operation } = part;
   const array = arrayNamed(frame.state, parameter);
   if (index.text === '@' || index.text === '*') {
@@ -344,11 +436,16 @@ function* itemValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart, inde
   if (prefix === '#') return String(Array.from(item ?? '').length);
   if (operation === undefined) {
     if (item === undefined && frame.state.options.has('u'))
-      throw new EndingProblem(`${parameter}[${index.text}]: unbound variable`, endingCode(frame.state));
+      throw new EndingProblem(
+        `${parameter}[${index.text}]: unbound variable`,
+        endingCode(frame.state),
+      );
     return item ?? '';
   }
   if (operation.operator.endsWith('=')) throw new CommandError(`${part.text}: not supported here`);
-  return yield* applyOperation(frame, `${parameter}[${index.text}]`, item, operation, (word) => expandPattern(frame, word));
+  return yield* applyOperation(frame, `${parameter}[${index.text}]`, item, operation, (word) =>
+    expandPattern(frame, word),
+  );
 }
 
 /** What an index means: of a number its value, else a name. */
@@ -357,17 +454,26 @@ export function* itemKey<W>(frame: ExecContext<W>, name: string, index: Word): T
 }
 
 /** A number of `$((…))` or `((…))`; words in it are expanded first. */
-export function* arithmetic<W>(frame: ExecContext<W>, expression: ArithmeticExpression): Task<bigint, W> {
+export function* arithmetic<W>(
+  frame: ExecContext<W>,
+  expression: ArithmeticExpression,
+): Task<bigint, W> {
   const words = new Map<ArithmeticExpression, string>();
   yield* gatherWords(frame, expression, words);
   // What is expanded is text: with `x=1+2`, `$x*3` is 7.
   const hasOperators = [...words.values()].some((text) =>
     /[-+*/%<>=&|^!~?(]/.test(text.trim().replace(/^[-+](?=\d)|^([^[]*)\[.*\]$/s, '$1')),
   );
-  return hasOperators ? integerIn(frame, writtenOut(expression, words)) : evaluated(frame, expression, words);
+  return hasOperators
+    ? integerIn(frame, writtenOut(expression, words))
+    : evaluated(frame, expression, words);
 }
 
-function* gatherWords<W>(frame: ExecContext<W>, node: ArithmeticExpression, words: Map<ArithmeticExpression, string>): Task<void, W> {
+function* gatherWords<W>(
+  frame: ExecContext<W>,
+  node: ArithmeticExpression,
+  words: Map<ArithmeticExpression, string>,
+): Task<void, W> {
   switch (node.type) {
     case 'ArithmeticWord': {
       if (node.parts === undefined) {
@@ -400,7 +506,10 @@ function* gatherWords<W>(frame: ExecContext<W>, node: ArithmeticExpression, word
 }
 
 /** The text of a here-document or a here-string's word list. */
-export function* expandParts<W>(frame: ExecContext<W>, parts: readonly WordPart[]): Task<string, W> {
+export function* expandParts<W>(
+  frame: ExecContext<W>,
+  parts: readonly WordPart[],
+): Task<string, W> {
   const fields = new Fields();
   fields.add('');
   for (const part of parts) yield* addPart(frame, part, fields, 'quoted');
@@ -409,15 +518,22 @@ export function* expandParts<W>(frame: ExecContext<W>, parts: readonly WordPart[
 }
 
 /** File names that match; the word itself if none does. */
-function* matchNames<W>(frame: ExecContext<W>, field: readonly PatternPiece[]): Task<readonly string[], W> {
+function* matchNames<W>(
+  frame: ExecContext<W>,
+  field: readonly PatternPiece[],
+): Task<readonly string[], W> {
   const text = textOf(field);
   if (field.every((p) => p.literal) || frame.state.options.has('f')) return [text];
   const names = yield* filesMatching(frame, patternOf(field));
-  if (names.length === 0 && frame.state.options.has('failglob')) throw new CommandError(`no match: ${text}`);
+  if (names.length === 0 && frame.state.options.has('failglob'))
+    throw new CommandError(`no match: ${text}`);
   return names.length > 0 || frame.state.options.has('nullglob') ? names : [text];
 }
 
-export function* filesMatching<W>(frame: ExecContext<W>, pattern: string): Task<readonly string[], W> {
+export function* filesMatching<W>(
+  frame: ExecContext<W>,
+  pattern: string,
+): Task<readonly string[], W> {
   if (pattern.length > PATH_LENGTH_MAX) return [];
   const { options, cwd, shared } = frame.state;
   const above = /^\/*(?:\.{1,2}\/+)*/.exec(pattern)?.[0] ?? '';
@@ -425,11 +541,18 @@ export function* filesMatching<W>(frame: ExecContext<W>, pattern: string): Task<
   for (const [, part = '', slashes = ''] of pattern.slice(above.length).matchAll(/([^/]+)(\/*)/g)) {
     const fits = (name: string): boolean =>
       (!name.startsWith('.') || part.startsWith('.') || options.has('dotglob')) &&
-      matchesPattern(name, [{ text: part, literal: false }], `x${patternFlags(options, 'nocaseglob')}`);
+      matchesPattern(
+        name,
+        [{ text: part, literal: false }],
+        `x${patternFlags(options, 'nocaseglob')}`,
+      );
     const isDeep = part === '**' && options.has('globstar');
     const next = isDeep ? [...names] : [];
     for (const base of names) {
-      const answer = yield* shared.host.file({ type: 'list', path: resolvePath(base === '' ? '.' : base, cwd) });
+      const answer = yield* shared.host.file({
+        type: 'list',
+        path: resolvePath(base === '' ? '.' : base, cwd),
+      });
       if (answer.type !== 'names' || !answer.folder) continue;
       if (part === '.' || part === '..') next.push(base + part + slashes);
       for (const { name, folder } of answer.entries) {

@@ -9,7 +9,8 @@ import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { arrayNamed, ownArray, setVariable, variable, endingCode } from '#terminal/shell/state.ts';
 
 /** A number in words that are expanded already, such as of `let`. */
-export const numberIn = <W>(frame: ExecContext<W>, text: string): number => Number(integerIn(frame, text));
+export const numberIn = <W>(frame: ExecContext<W>, text: string): number =>
+  Number(integerIn(frame, text));
 
 /** Indexes, and variables whose values are expressions, within each other. */
 const NESTING_MAX = 5;
@@ -21,7 +22,12 @@ export function integerIn<W>(frame: ExecContext<W>, text: string, nesting = 0): 
   const { commands, errors = [] } = parse(`((${text}))`);
   const command = commands[0]?.command;
   if (text.trim() === '') return 0n;
-  if (errors.length > 0 || commands.length !== 1 || command?.type !== 'ArithmeticCommand' || command.expression === undefined)
+  if (
+    errors.length > 0 ||
+    commands.length !== 1 ||
+    command?.type !== 'ArithmeticCommand' ||
+    command.expression === undefined
+  )
     throw new CommandError(`${text}: syntax error in expression`);
   return evaluated(frame, command.expression, new Map(), nesting);
 }
@@ -38,7 +44,8 @@ export function evaluated<W>(
       get: (name, index) => {
         if (index === undefined) {
           const value = name === 'RANDOM' ? String(randomNumber(state)) : variable(state, name);
-          if (value === undefined && state.options.has('u')) throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
+          if (value === undefined && state.options.has('u'))
+            throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
           return value;
         }
         const array = arrayNamed(state, name);
@@ -59,7 +66,13 @@ export function evaluated<W>(
 }
 
 /** Where an item of an array lies whose index is expanded already: of a number its value, else the name. */
-export function keyIn<W>(frame: ExecContext<W>, name: string, index: string, array: ShellArray | undefined, nesting = 0): string {
+export function keyIn<W>(
+  frame: ExecContext<W>,
+  name: string,
+  index: string,
+  array: ShellArray | undefined,
+  nesting = 0,
+): string {
   if (array?.named === true) return index;
   const number = Number(integerIn(frame, index, nesting));
   const key = array === undefined ? (number < 0 ? undefined : String(number)) : array.keyOf(number);

@@ -3,7 +3,13 @@
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import type { ParameterOperation, Word } from 'unbash';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
-import { patternFlags, patternOf, patternRegex, textOf, type PatternPiece } from '#terminal/shell/words/pattern.ts';
+import {
+  patternFlags,
+  patternOf,
+  patternRegex,
+  textOf,
+  type PatternPiece,
+} from '#terminal/shell/words/pattern.ts';
 import { endingCode, setVariable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { numberIn } from '#terminal/shell/words/numbers.ts';
@@ -27,7 +33,12 @@ export function* applyOperation<W>(
     case 'Default':
       return yield* orDefault(frame, name, value, operation, expand);
     case 'Remove':
-      return cut(text, operation.operator, yield* patternIn(operation.operand, expand), patternFlags(options, ''));
+      return cut(
+        text,
+        operation.operator,
+        yield* patternIn(operation.operand, expand),
+        patternFlags(options, ''),
+      );
     case 'Replace':
       return replace(
         text,
@@ -38,15 +49,21 @@ export function* applyOperation<W>(
       );
     case 'Slice': {
       const from = numberIn(frame, textOf(yield* expand(operation.offset)));
-      const length = operation.length === undefined ? undefined : numberIn(frame, textOf(yield* expand(operation.length)));
+      const length =
+        operation.length === undefined
+          ? undefined
+          : numberIn(frame, textOf(yield* expand(operation.length)));
       const characters = Array.from(text);
       const begin = from < 0 ? characters.length + from : from;
       if (begin < 0) return '';
-      return characters.slice(begin, length === undefined || length < 0 ? length : begin + length).join('');
+      return characters
+        .slice(begin, length === undefined || length < 0 ? length : begin + length)
+        .join('');
     }
     case 'CaseModification': {
       const { operator } = operation;
-      const change = (part: string): string => (operator.startsWith('^') ? part.toUpperCase() : part.toLowerCase());
+      const change = (part: string): string =>
+        operator.startsWith('^') ? part.toUpperCase() : part.toLowerCase();
       return operator.length === 2 ? change(text) : change(text.slice(0, 1)) + text.slice(1);
     }
     case 'Transform':
@@ -69,7 +86,11 @@ function* orDefault<W>(
   if (kind === '+') return isMissing ? '' : textOf(yield* expand(operation.operand));
   if (!isMissing) return value ?? '';
   const other = textOf(yield* expand(operation.operand));
-  if (kind === '?') throw new EndingProblem(`${name}: ${other === '' ? 'parameter null or not set' : other}`, endingCode(frame.state));
+  if (kind === '?')
+    throw new EndingProblem(
+      `${name}: ${other === '' ? 'parameter null or not set' : other}`,
+      endingCode(frame.state),
+    );
   if (kind === '=') setVariable(frame.state, name, other);
   return other;
 }
@@ -79,13 +100,20 @@ function* patternIn<W>(word: Word, expand: Expand<W>): Task<string, W> {
   if (word.text.startsWith('~')) return patternOf(yield* expand(word));
   if (word.parts === undefined) return word.text;
   let pattern = '';
-  for (const part of word.parts) pattern += part.type === 'Literal' ? part.text : patternOf(yield* expand({ ...word, parts: [part] }));
+  for (const part of word.parts)
+    pattern +=
+      part.type === 'Literal' ? part.text : patternOf(yield* expand({ ...word, parts: [part] }));
   return pattern;
 }
 
 /** The texts between which the match is put: an `&` that is not quoted stands for it. */
-function* replacementIn<W>(word: Word, expand: Expand<W>, isMarked: boolean): Task<readonly string[], W> {
-  if (!isMarked || !/[&$`]/.test(word.text) || word.text.startsWith('~')) return [textOf(yield* expand(word))];
+function* replacementIn<W>(
+  word: Word,
+  expand: Expand<W>,
+  isMarked: boolean,
+): Task<readonly string[], W> {
+  if (!isMarked || !/[&$`]/.test(word.text) || word.text.startsWith('~'))
+    return [textOf(yield* expand(word))];
   const texts = [''];
   const add = (text: string): void => void texts.push((texts.pop() ?? '') + text);
   const addUnquoted = (text: string, marks: RegExp): void => {
@@ -105,7 +133,13 @@ function* replacementIn<W>(word: Word, expand: Expand<W>, isMarked: boolean): Ta
   return texts;
 }
 
-function cut(text: string, operator: string, pattern: string, flags: string, by: readonly string[] = []): string {
+function cut(
+  text: string,
+  operator: string,
+  pattern: string,
+  flags: string,
+  by: readonly string[] = [],
+): string {
   const fromStart = operator.endsWith('#');
   const length = patternRegex(pattern, fromStart ? flags : `${flags}<`)
     .lengths(text)
@@ -116,9 +150,19 @@ function cut(text: string, operator: string, pattern: string, flags: string, by:
     : text.slice(0, text.length - length) + by.join(text.slice(text.length - length));
 }
 
-function replace(text: string, operator: string, pattern: string, by: readonly string[], flags: string): string {
+function replace(
+  text: string,
+  operator: string,
+  pattern: string,
+  by: readonly string[],
+  flags: string,
+): string {
   if (operator === '/#' || operator === '/%') return cut(text, operator, pattern, flags, by);
   return pattern === ''
     ? text
-    : patternRegex(pattern, flags).replace(text, (match) => by.join(match.text), operator === '//' ? Infinity : 1);
+    : patternRegex(pattern, flags).replace(
+        text,
+        (match) => by.join(match.text),
+        operator === '//' ? Infinity : 1,
+      );
 }

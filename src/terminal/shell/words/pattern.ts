@@ -11,7 +11,8 @@ export interface PatternPiece {
   readonly literal: boolean;
 }
 
-export const textOf = (pieces: readonly PatternPiece[]): string => mergeRawBytes(pieces.map(({ text }) => text).join(''));
+export const textOf = (pieces: readonly PatternPiece[]): string =>
+  mergeRawBytes(pieces.map(({ text }) => text).join(''));
 
 const TOKEN = new RegExp(`[?*+@!]\\(|\\[!\\][^\\]]*\\]|${ESCAPING_SET.source}|\\\\?[^]`, 'gu');
 
@@ -20,11 +21,14 @@ export const isPattern = (text: string): boolean => /[*?[]|[+@!]\(/.test(text);
 
 /** One text, in which a backslash stands before what was quoted. */
 export const patternOf = (pieces: readonly PatternPiece[]): string =>
-  pieces.map(({ text, literal }) => (literal ? text.replace(/[\\*?[\]()|!^-]/g, '\\$&') : text)).join('');
+  pieces
+    .map(({ text, literal }) => (literal ? text.replace(/[\\*?[\]()|!^-]/g, '\\$&') : text))
+    .join('');
 
 function sourceOf(pattern: string, isExtended: boolean): string {
   const open: string[] = [];
-  const plain = (token: string): string => (token === '*' ? '.*' : token === '?' ? '.' : patternText(token.replace(/^\\(?!$)/, '')));
+  const plain = (token: string): string =>
+    token === '*' ? '.*' : token === '?' ? '.' : patternText(token.replace(/^\\(?!$)/, ''));
   return pattern.replace(TOKEN, (token) => {
     if (/^\[./s.test(token)) return token.replace(/^\[!/, '[^').replace(/\\(\w)|(\\.)/g, '$1$2');
     if (/^[^\\]\(/.test(token)) {
@@ -39,7 +43,8 @@ function sourceOf(pattern: string, isExtended: boolean): string {
 
 /** A pattern that makes no sense (`[z-a]`) matches itself only. @param flags those of a regex, and `x` for extglob */
 export const patternRegex = (pattern: string, flags: string): Regex =>
-  tryRegex(sourceOf(pattern, flags.includes('x')), 'awk', flags) ?? regexOf(patternText(pattern), 'awk', flags);
+  tryRegex(sourceOf(pattern, flags.includes('x')), 'awk', flags) ??
+  regexOf(patternText(pattern), 'awk', flags);
 
 /** The flags that a shell's options give. @param anyCase the option by which case does not count here */
 export const patternFlags = (options: ReadonlySet<string>, anyCase = 'nocasematch'): string =>
@@ -47,10 +52,16 @@ export const patternFlags = (options: ReadonlySet<string>, anyCase = 'nocasematc
 
 /** Whether a whole text matches. */
 export function matchesPattern(text: string, pieces: readonly PatternPiece[], flags = ''): boolean {
-  if (!flags.includes('i') && pieces.every(({ literal }) => literal)) return text === textOf(pieces);
+  if (!flags.includes('i') && pieces.every(({ literal }) => literal))
+    return text === textOf(pieces);
   return patternRegex(patternOf(pieces), flags).lengths(text).at(-1) === text.length;
 }
 
 /** `--exclude` of tar and du: a pattern holds for any part of a path. */
-export const isExcluded = ({ name }: { readonly name: string }, patterns: readonly string[]): boolean =>
-  patterns.some((pattern) => matchesPattern(`/${name}/`, [{ text: `*/${pattern.replace(/^\//, '')}/*`, literal: false }]));
+export const isExcluded = (
+  { name }: { readonly name: string },
+  patterns: readonly string[],
+): boolean =>
+  patterns.some((pattern) =>
+    matchesPattern(`/${name}/`, [{ text: `*/${pattern.replace(/^\//, '')}/*`, literal: false }]),
+  );

@@ -23,13 +23,21 @@ export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression):
       const left = yield* expandOne(frame, node.left);
       if (node.operator === '==' || node.operator === '=' || node.operator === '!=')
         return (
-          matchesPattern(left, yield* expandPattern(frame, node.right), `x${patternFlags(frame.state.options)}`) ===
+          matchesPattern(
+            left,
+            yield* expandPattern(frame, node.right),
+            `x${patternFlags(frame.state.options)}`,
+          ) ===
           (node.operator !== '!=')
         );
-      const right = yield* node.operator === '=~' ? expressionOf(frame, node.right) : expandOne(frame, node.right);
-      if (OF_FILES.has(node.operator)) return yield* compareFiles(frame, left, node.operator, right);
+      const right = yield* node.operator === '=~'
+        ? expressionOf(frame, node.right)
+        : expandOne(frame, node.right);
+      if (OF_FILES.has(node.operator))
+        return yield* compareFiles(frame, left, node.operator, right);
       // Unlike `[`, it works both sides out: nothing is 0, a name its value.
-      const worked = (text: string): string => (/^\s*-?[1-9]\d*\s*$/.test(text) ? text : String(numberIn(frame, text)));
+      const worked = (text: string): string =>
+        /^\s*-?[1-9]\d*\s*$/.test(text) ? text : String(numberIn(frame, text));
       if (node.operator.startsWith('-')) return compare(worked(left), node.operator, worked(right));
       if (node.operator !== '=~') return compare(left, node.operator, right);
       const found = regexOf(right, 'posix', patternFlags(frame.state.options)).find(left);
@@ -40,7 +48,8 @@ export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression):
     }
     case 'TestLogical': {
       const stopsAt = node.operator === '||';
-      for (const operand of node.operands) if ((yield* testExpression(frame, operand)) === stopsAt) return stopsAt;
+      for (const operand of node.operands)
+        if ((yield* testExpression(frame, operand)) === stopsAt) return stopsAt;
       return !stopsAt;
     }
     case 'TestNot':
@@ -78,10 +87,16 @@ export function* testWords<W>(frame: ExecContext<W>, words: readonly string[]): 
   }
   const either = words.indexOf('-o');
   if (either > 0 && words.length > 3)
-    return (yield* testWords(frame, words.slice(0, either))) || (yield* testWords(frame, words.slice(either + 1)));
+    return (
+      (yield* testWords(frame, words.slice(0, either))) ||
+      (yield* testWords(frame, words.slice(either + 1)))
+    );
   const both = words.indexOf('-a');
   if (both > 0 && words.length > 3)
-    return (yield* testWords(frame, words.slice(0, both))) && (yield* testWords(frame, words.slice(both + 1)));
+    return (
+      (yield* testWords(frame, words.slice(0, both))) &&
+      (yield* testWords(frame, words.slice(both + 1)))
+    );
   const [a, b, c] = words;
   if (a === undefined) return false;
   if (a === '!' && b !== undefined) return !(yield* testWords(frame, words.slice(1)));
@@ -94,21 +109,32 @@ export function* testWords<W>(frame: ExecContext<W>, words: readonly string[]): 
 const OF_FILES: ReadonlySet<string> = new Set(['-nt', '-ot', '-ef']);
 
 /** Newer, older, the same: a file that is not there is older than any. */
-function* compareFiles<W>(frame: ExecContext<W>, left: string, operator: string, right: string): Task<boolean, W> {
+function* compareFiles<W>(
+  frame: ExecContext<W>,
+  left: string,
+  operator: string,
+  right: string,
+): Task<boolean, W> {
   const ages: number[] = [];
   for (const name of [left, right]) {
-    const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(name, frame.state.cwd) });
+    const answer = yield* frame.state.shared.host.file({
+      type: 'list',
+      path: resolvePath(name, frame.state.cwd),
+    });
     ages.push(answer.type === 'names' ? (answer.entries[0]?.changedAt ?? 0) : -Infinity);
   }
   const [a = 0, b = 0] = ages;
-  if (operator === '-ef') return a >= 0 && resolvePath(left, frame.state.cwd) === resolvePath(right, frame.state.cwd);
+  if (operator === '-ef')
+    return a >= 0 && resolvePath(left, frame.state.cwd) === resolvePath(right, frame.state.cwd);
   return operator === '-nt' ? a > b : a < b;
 }
 
 /** `-v name` and `-v name[item]`. */
 function isSet<W>(state: ShellState<W>, text: string): boolean {
   const [, name = '', item = ''] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
-  return name === '' ? variable(state, text) !== undefined : arrayNamed(state, name)?.items.has(item) === true;
+  return name === ''
+    ? variable(state, text) !== undefined
+    : arrayNamed(state, name)?.items.has(item) === true;
 }
 
 function* unary<W>(frame: ExecContext<W>, operator: string, value: string): Task<boolean, W> {
@@ -138,7 +164,10 @@ function* unary<W>(frame: ExecContext<W>, operator: string, value: string): Task
     case '-w':
     case '-x': {
       if (value === '/dev/null' || isDevice(value)) return !/[fdsx]/.test(operator);
-      const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(value, frame.state.cwd) });
+      const answer = yield* frame.state.shared.host.file({
+        type: 'list',
+        path: resolvePath(value, frame.state.cwd),
+      });
       if (value === '') return false;
       // Programs are in every folder of programs.
       const [, program] = /\/s?bin\/([\w-]+)$/.exec(value) ?? [];
@@ -146,7 +175,10 @@ function* unary<W>(frame: ExecContext<W>, operator: string, value: string): Task
         return (
           operator !== '-d' &&
           program !== undefined &&
-          (yield* frame.command(['hash', program], { ...frame, streams: { ...frame.streams, stderr: { type: 'nothing' } } })) === 0
+          (yield* frame.command(['hash', program], {
+            ...frame,
+            streams: { ...frame.streams, stderr: { type: 'nothing' } },
+          })) === 0
         );
       if (operator === '-d') return answer.folder;
       if (operator === '-f') return !answer.folder;

@@ -10,7 +10,10 @@ describe('the drawing of', () => {
     expect(renderToStaticMarkup(draw(english)).replaceAll('><', '>\n<')).toMatchSnapshot();
   });
 
-  it.each(SAMPLE_DRAWINGS.map(({ name, draw }) => [name, draw] as const))('%s, in Chinese, has no number that is none', (_, draw) => {
-    expect(renderToStaticMarkup(draw(chinese))).not.toMatch(/NaN|undefined|Infinity/);
-  });
+  it.each(SAMPLE_DRAWINGS.map(({ name, draw }) => [name, draw] as const))(
+    '%s, in Chinese, has no number that is none',
+    (_, draw) => {
+      expect(renderToStaticMarkup(draw(chinese))).not.toMatch(/NaN|undefined|Infinity/);
+    },
+  );
 });

@@ -17,7 +17,11 @@ import { incidentScene } from '#web/features/analysis/incident/drawing/incident-
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { BundleDrawing, MessageDrawing, MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import {
+  BundleDrawing,
+  MessageDrawing,
+  MessageGlyph,
+} from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { placeMessages, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
@@ -79,11 +83,24 @@ function ring(count: number, width: number, height: number, words: LocaleMessage
     ...(at === 1 ? { role: 'leader' as const, term: 3 } : {}),
     ...(at === 2 ? { life: 'dead' as const } : {}),
   }));
-  const sides = count < 5 ? [] : [members.slice(0, 2).map(({ name }) => name), members.slice(2).map(({ name }) => name)];
-  const scene = clusterViewScene({ members, clients: [], links: [], partition: sides }, width, height);
+  const sides =
+    count < 5
+      ? []
+      : [members.slice(0, 2).map(({ name }) => name), members.slice(2).map(({ name }) => name)];
+  const scene = clusterViewScene(
+    { members, clients: [], links: [], partition: sides },
+    width,
+    height,
+  );
   const messages = [
     sampleMessage({ from: 'etcd-2', to: 'etcd-1' }),
-    sampleMessage({ id: 2, kind: 'vote', from: 'etcd-1', to: 'etcd-3', lost: { at: 0.4, reason: 'cut' } }),
+    sampleMessage({
+      id: 2,
+      kind: 'vote',
+      from: 'etcd-1',
+      to: 'etcd-3',
+      lost: { at: 0.4, reason: 'cut' },
+    }),
   ];
   const { shapes } = placeMessages(scene, { messages, crowd: [] }, 3000, { still: false });
   return (
@@ -108,7 +125,12 @@ function ring(count: number, width: number, height: number, words: LocaleMessage
           <g transform={`translate(${shape.place.x} ${shape.place.y})`}>
             <MemberDrawing shape={shape} termWord={words.stage.term} now={undefined} />
           </g>
-          <text className="member-name" x={shape.label.x} y={shape.label.y} textAnchor={shape.label.anchor}>
+          <text
+            className="member-name"
+            x={shape.label.x}
+            y={shape.label.y}
+            textAnchor={shape.label.anchor}
+          >
             {shape.member.name}
           </text>
         </g>
@@ -150,15 +172,38 @@ const log: SampleDrawing = {
       log: {
         compactedTo: 0,
         bootstrapTo: 4,
-        cells: [cell(5), cell(6), cell(7, { term: 3, kind: 'empty', label: '' }), cell(8, { term: 3, ...open })],
+        cells: [
+          cell(5),
+          cell(6),
+          cell(7, { term: 3, kind: 'empty', label: '' }),
+          cell(8, { term: 3, ...open }),
+        ],
       },
     });
     const stale = sampleMember(2, {
-      log: { compactedTo: 0, bootstrapTo: 4, cells: [cell(5), cell(6), cell(7, open), cell(8, { ...open, stable: false })] },
+      log: {
+        compactedTo: 0,
+        bootstrapTo: 4,
+        cells: [cell(5), cell(6), cell(7, open), cell(8, { ...open, stable: false })],
+      },
     });
-    const compacted = sampleMember(3, { log: { compactedTo: 6, bootstrapTo: 4, cells: [cell(7, { term: 3, kind: 'empty', label: '' })] } });
+    const compacted = sampleMember(3, {
+      log: {
+        compactedTo: 6,
+        bootstrapTo: 4,
+        cells: [cell(7, { term: 3, kind: 'empty', label: '' })],
+      },
+    });
     const scene = logScene([leader, stale, compacted], 'etcd-1');
-    return <LogDrawing scene={scene} words={words} fallen={[]} onFallen={nothing} selected={{ member: 'etcd-2', index: 7, term: 2 }} />;
+    return (
+      <LogDrawing
+        scene={scene}
+        words={words}
+        fallen={[]}
+        onFallen={nothing}
+        selected={{ member: 'etcd-2', index: 7, term: 2 }}
+      />
+    );
   },
 };
 
@@ -173,13 +218,23 @@ const timelineItems: readonly TimelineItem[] = [
 
 const tape: SampleDrawing = {
   name: 'tape: terms, marks, commands, the past',
-  draw: (words) => <TimelineDrawing scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)} words={words} time="3.000 s" />,
+  draw: (words) => (
+    <TimelineDrawing
+      scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)}
+      words={words}
+      time="3.000 s"
+    />
+  ),
 };
 
 const forgottenTimeline: SampleDrawing = {
   name: 'tape: what came before has fallen away',
   draw: (words) => (
-    <TimelineDrawing scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)} words={words} time="4.000 s" />
+    <TimelineDrawing
+      scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)}
+      words={words}
+      time="4.000 s"
+    />
   ),
 };
 
@@ -188,10 +243,33 @@ const decided = decidedScene(
     type: 'decided',
     outcomeAt: 3.4 * SECOND,
     curves: [
-      { line: 'recorded', points: [0, 1, 2, 3.4].map((second, at) => ({ at: second * SECOND, yes: [3, 4, 9, 10][at] ?? 0, of: 10 })) },
-      { line: 'untouched', points: [2.1, 2.2, 3.4].map((second, at) => ({ at: second * SECOND, yes: at === 0 ? 0 : 6, of: 6 })) },
+      {
+        line: 'recorded',
+        points: [0, 1, 2, 3.4].map((second, at) => ({
+          at: second * SECOND,
+          yes: [3, 4, 9, 10][at] ?? 0,
+          of: 10,
+        })),
+      },
+      {
+        line: 'untouched',
+        points: [2.1, 2.2, 3.4].map((second, at) => ({
+          at: second * SECOND,
+          yes: at === 0 ? 0 : 6,
+          of: 6,
+        })),
+      },
     ],
-    steps: [{ line: 'untouched', before: 2.1 * SECOND, at: 2.2 * SECOND, from: 0, to: 1, commands: ['play kill leader'] }],
+    steps: [
+      {
+        line: 'untouched',
+        before: 2.1 * SECOND,
+        at: 2.2 * SECOND,
+        from: 0,
+        to: 1,
+        commands: ['play kill leader'],
+      },
+    ],
     replays: 58,
   },
   { head: 4 * SECOND, now: 4 * SECOND, width: 720 },
@@ -200,7 +278,14 @@ const decided = decidedScene(
 
 const decidedTimeline: SampleDrawing = {
   name: 'tape: how likely an outcome was',
-  draw: (words) => <TimelineDrawing scene={timelineScene(timelineItems, 4 * SECOND, 720)} words={words} time="4.000 s" decided={decided} />,
+  draw: (words) => (
+    <TimelineDrawing
+      scene={timelineScene(timelineItems, 4 * SECOND, 720)}
+      words={words}
+      time="4.000 s"
+      decided={decided}
+    />
+  ),
 };
 
 const branch = (id: number, changed: Partial<BranchView> = {}): BranchView => ({
@@ -212,7 +297,9 @@ const branch = (id: number, changed: Partial<BranchView> = {}): BranchView => ({
   current: false,
   ...changed,
 });
-const bookmarks: readonly BookmarkView[] = [{ id: 1, branch: 1, at: SECOND, name: 'calm', here: true }];
+const bookmarks: readonly BookmarkView[] = [
+  { id: 1, branch: 1, at: SECOND, name: 'calm', here: true },
+];
 
 const strip: SampleDrawing = {
   name: 'tape: bookmarks and branches',
@@ -222,8 +309,14 @@ const strip: SampleDrawing = {
       branch(2, { current: true, forkedAt: 2 * SECOND }),
       branch(3, { forkedAt: SECOND, head: 3 * SECOND, name: 'without PreVote' }),
     ];
-    const scene = timelineStrip(branches, bookmarks, { head: 4 * SECOND, now: 4 * SECOND, width: 720 });
-    return <TimelineStripDrawing strip={scene} words={words} onBookmark={nothing} onBranch={nothing} />;
+    const scene = timelineStrip(branches, bookmarks, {
+      head: 4 * SECOND,
+      now: 4 * SECOND,
+      width: 720,
+    });
+    return (
+      <TimelineStripDrawing strip={scene} words={words} onBookmark={nothing} onBranch={nothing} />
+    );
   },
 };
 
@@ -249,8 +342,20 @@ const history: SpaceTimeData = {
     flight(1, { kind: 'call', from: 'you', to: 'etcd-1', sentAt: SECOND - 4000, endedAt: SECOND }),
     flight(2, {}),
     flight(3, { to: 'etcd-3', lost: true, endedAt: SECOND + 3000 }),
-    flight(4, { kind: 'append-ack', from: 'etcd-2', to: 'etcd-1', sentAt: SECOND + 6000, endedAt: SECOND + 9000 }),
-    flight(5, { kind: 'reply', from: 'etcd-1', to: 'you', sentAt: SECOND + 9500, endedAt: SECOND + 13_000 }),
+    flight(4, {
+      kind: 'append-ack',
+      from: 'etcd-2',
+      to: 'etcd-1',
+      sentAt: SECOND + 6000,
+      endedAt: SECOND + 9000,
+    }),
+    flight(5, {
+      kind: 'reply',
+      from: 'etcd-1',
+      to: 'you',
+      sentAt: SECOND + 9500,
+      endedAt: SECOND + 13_000,
+    }),
   ],
   roles: [{ lane: 'etcd-1', at: 300_000, role: 'leader', term: 2 }],
   lives: [{ lane: 'etcd-3', at: SECOND + 11_000, life: 'dead' }],
@@ -270,7 +375,15 @@ const spaceTime: SampleDrawing = {
       height: 300,
     });
     const related = { causes: new Set([1]), effects: new Set([4]) };
-    return <SpaceTimeDrawing scene={scene} words={words} nameOf={(lane) => lane} chosen={2} related={related} />;
+    return (
+      <SpaceTimeDrawing
+        scene={scene}
+        words={words}
+        nameOf={(lane) => lane}
+        chosen={2}
+        related={related}
+      />
+    );
   },
 };
 
@@ -288,7 +401,15 @@ const messages: readonly SampleDrawing[] = [
     draw: () => (
       <svg width={90} height={40} viewBox="-20 -20 90 40">
         <BundleDrawing
-          bundle={{ key: 'a', from: 'a', to: 'b', form: 'append', place: { x: 0, y: 0 }, count: 128, entries: 300 }}
+          bundle={{
+            key: 'a',
+            from: 'a',
+            to: 'b',
+            form: 'append',
+            place: { x: 0, y: 0 },
+            count: 128,
+            entries: 300,
+          }}
           label="many"
         />
       </svg>

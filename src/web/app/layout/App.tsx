@@ -18,30 +18,72 @@ import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { isPanelOpen } from '#web/shared/commands/panels.ts';
 
-const SidePanel = lazy(async () => ({ default: (await import('#web/app/layout/SidePanel.tsx')).SidePanel }));
-const Terminal = lazy(async () => ({ default: (await import('#web/features/terminal/Terminal.tsx')).Terminal }));
-const RequestBar = lazy(async () => ({ default: (await import('#web/features/client/RequestBar.tsx')).RequestBar }));
-const HelpDialog = lazy(async () => ({ default: (await import('#web/app/layout/HelpDialog.tsx')).HelpDialog }));
-const Palette = lazy(async () => ({ default: (await import('#web/features/menus/Palette.tsx')).Palette }));
-const ContextMenu = lazy(async () => ({ default: (await import('#web/features/menus/ContextMenu.tsx')).ContextMenu }));
-const BranchesDialog = lazy(async () => ({ default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog }));
-const BreakpointsDialog = lazy(async () => ({ default: (await import('#web/features/timeline/BreakpointsDialog.tsx')).BreakpointsDialog }));
-const CompareDialog = lazy(async () => ({ default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog }));
-const ScenariosDialog = lazy(async () => ({ default: (await import('#web/features/share/ScenariosDialog.tsx')).ScenariosDialog }));
-const AttachDialog = lazy(async () => ({ default: (await import('#web/features/remote/AttachDialog.tsx')).AttachDialog }));
-const SnapshotDialog = lazy(async () => ({ default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog }));
-const HistoryDialog = lazy(async () => ({ default: (await import('#web/features/share/HistoryDialog.tsx')).HistoryDialog }));
-const IncidentDialog = lazy(async () => ({ default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog }));
+const SidePanel = lazy(async () => ({
+  default: (await import('#web/app/layout/SidePanel.tsx')).SidePanel,
+}));
+const Terminal = lazy(async () => ({
+  default: (await import('#web/features/terminal/Terminal.tsx')).Terminal,
+}));
+const RequestBar = lazy(async () => ({
+  default: (await import('#web/features/client/RequestBar.tsx')).RequestBar,
+}));
+const HelpDialog = lazy(async () => ({
+  default: (await import('#web/app/layout/HelpDialog.tsx')).HelpDialog,
+}));
+const Palette = lazy(async () => ({
+  default: (await import('#web/features/menus/Palette.tsx')).Palette,
+}));
+const ContextMenu = lazy(async () => ({
+  default: (await import('#web/features/menus/ContextMenu.tsx')).ContextMenu,
+}));
+const BranchesDialog = lazy(async () => ({
+  default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog,
+}));
+const BreakpointsDialog = lazy(async () => ({
+  default: (await import('#web/features/timeline/BreakpointsDialog.tsx')).BreakpointsDialog,
+}));
+const CompareDialog = lazy(async () => ({
+  default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog,
+}));
+const ScenariosDialog = lazy(async () => ({
+  default: (await import('#web/features/share/ScenariosDialog.tsx')).ScenariosDialog,
+}));
+const AttachDialog = lazy(async () => ({
+  default: (await import('#web/features/remote/AttachDialog.tsx')).AttachDialog,
+}));
+const SnapshotDialog = lazy(async () => ({
+  default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog,
+}));
+const HistoryDialog = lazy(async () => ({
+  default: (await import('#web/features/share/HistoryDialog.tsx')).HistoryDialog,
+}));
+const IncidentDialog = lazy(async () => ({
+  default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog,
+}));
 const PossibleDialog = lazy(async () => ({
   default: (await import('#web/features/analysis/reachability/PossibleDialog.tsx')).PossibleDialog,
 }));
-const DefectsDialog = lazy(async () => ({ default: (await import('#web/features/course/DefectsDialog.tsx')).DefectsDialog }));
-const ShareDialog = lazy(async () => ({ default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog }));
-const CourseDialog = lazy(async () => ({ default: (await import('#web/features/course/CourseDialog.tsx')).CourseDialog }));
-const SheetDialog = lazy(async () => ({ default: (await import('#web/features/course/SheetDialog.tsx')).SheetDialog }));
-const TakeoverPanel = lazy(async () => ({ default: (await import('#web/features/takeover/TakeoverPanel.tsx')).TakeoverPanel }));
-const LessonPanel = lazy(async () => ({ default: (await import('#web/features/course/LessonPanel.tsx')).LessonPanel }));
-const NewClusterDialog = lazy(async () => ({ default: (await import('#web/app/layout/NewClusterDialog.tsx')).NewClusterDialog }));
+const DefectsDialog = lazy(async () => ({
+  default: (await import('#web/features/course/DefectsDialog.tsx')).DefectsDialog,
+}));
+const ShareDialog = lazy(async () => ({
+  default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,
+}));
+const CourseDialog = lazy(async () => ({
+  default: (await import('#web/features/course/CourseDialog.tsx')).CourseDialog,
+}));
+const SheetDialog = lazy(async () => ({
+  default: (await import('#web/features/course/SheetDialog.tsx')).SheetDialog,
+}));
+const TakeoverPanel = lazy(async () => ({
+  default: (await import('#web/features/takeover/TakeoverPanel.tsx')).TakeoverPanel,
+}));
+const LessonPanel = lazy(async () => ({
+  default: (await import('#web/features/course/LessonPanel.tsx')).LessonPanel,
+}));
+const NewClusterDialog = lazy(async () => ({
+  default: (await import('#web/app/layout/NewClusterDialog.tsx')).NewClusterDialog,
+}));
 
 /**
  * The terminal is asked for and not there yet: what is typed meanwhile is for it, and must not be taken for keys of the
@@ -50,7 +92,8 @@ const NewClusterDialog = lazy(async () => ({ default: (await import('#web/app/la
 function KeysWait(): JSX.Element {
   useEffect(() => {
     const swallow = (event: KeyboardEvent): void => {
-      if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey) event.stopImmediatePropagation();
+      if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey)
+        event.stopImmediatePropagation();
     };
     window.addEventListener('keydown', swallow, { capture: true });
     return () => {
@@ -72,7 +115,9 @@ function Lesson(): JSX.Element | undefined {
 
 /** The member that the visitor decides for, if there is one; a lesson that hands one over has it in its own panel. */
 function Taken(): JSX.Element | undefined {
-  const isTaken = useAppState((state) => state.takeover !== undefined && state.lesson === undefined);
+  const isTaken = useAppState(
+    (state) => state.takeover !== undefined && state.lesson === undefined,
+  );
   return isTaken ? (
     <LazyPart className="card" fallback={<div className="card" />}>
       <TakeoverPanel />
@@ -86,17 +131,24 @@ function Side(): JSX.Element {
   const details = useAppState((state) => isPanelOpen(state, 'details'));
   const terminal = useAppState((state) => isPanelOpen(state, 'terminal'));
   const sizes = useAppState((state) => state.preferences.sizes);
-  const inLesson = useAppState((state) => state.lesson !== undefined || state.takeover !== undefined);
+  const inLesson = useAppState(
+    (state) => state.lesson !== undefined || state.takeover !== undefined,
+  );
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // On a narrow page the panel opens below what is seen. A lesson speaks of the stage, which has to stay.
-    if (!inLesson && window.matchMedia(NARROW).matches) ref.current?.scrollIntoView({ block: 'start' });
+    if (!inLesson && window.matchMedia(NARROW).matches)
+      ref.current?.scrollIntoView({ block: 'start' });
   }, [inLesson]);
   const both = details && terminal;
   // A custom property has no place in the type of styles.
   const style = { '--terminal-height': `${sizes.terminal}px` } as CSSProperties; // as said above
   return (
-    <div className={sizes.terminal > 0 && both ? 'column side side-sized' : 'column side'} ref={ref} style={style}>
+    <div
+      className={sizes.terminal > 0 && both ? 'column side side-sized' : 'column side'}
+      ref={ref}
+      style={style}
+    >
       <Splitter
         panel="side"
         label={words.controls.resize.side}
@@ -143,7 +195,11 @@ function LazyRequestBar(): JSX.Element {
 
 /** The tape. Before a room and inside another page the request form takes its place, so that the ring keeps its own. */
 function Foot(): JSX.Element {
-  return useAppState((state) => state.preferences.request && state.mode !== 'page') ? <LazyRequestBar /> : <TimelineCard />;
+  return useAppState((state) => state.preferences.request && state.mode !== 'page') ? (
+    <LazyRequestBar />
+  ) : (
+    <TimelineCard />
+  );
 }
 
 /** The log and the request form, below the stage. */
@@ -222,7 +278,9 @@ function Dialogs(): JSX.Element {
       {dialog === 'palette' && <Palette />}
       {dialog === 'breakpoints' && <BreakpointsDialog />}
       {dialog === 'branches' && <BranchesDialog />}
-      {dialog === 'compare' && compared !== undefined && <CompareDialog key={compared} branch={compared} />}
+      {dialog === 'compare' && compared !== undefined && (
+        <CompareDialog key={compared} branch={compared} />
+      )}
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'attach' && <AttachDialog />}
       {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
@@ -243,7 +301,10 @@ export function App(): JSX.Element {
   const width = useAppState((state) => state.preferences.sizes.side);
   const side = useAppState(
     (state) =>
-      isPanelOpen(state, 'details') || isPanelOpen(state, 'terminal') || state.lesson !== undefined || state.takeover !== undefined,
+      isPanelOpen(state, 'details') ||
+      isPanelOpen(state, 'terminal') ||
+      state.lesson !== undefined ||
+      state.takeover !== undefined,
   );
   // A custom property has no place in the type of styles.
   const style = (width > 0 ? { '--side-width': `${width}px` } : {}) as CSSProperties; // as said above

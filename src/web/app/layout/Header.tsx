@@ -14,17 +14,34 @@ function Headline(): JSX.Element {
   const members = useAppState((state) => state.frame?.members);
   const partition = useAppState((state) => state.frame?.partition);
   const safety = useAppState((state) => state.frame?.safety);
-  if (headline === undefined || members === undefined || partition === undefined || safety === undefined)
+  if (
+    headline === undefined ||
+    members === undefined ||
+    partition === undefined ||
+    safety === undefined
+  )
     return <p className="headline">{words.loading}</p>;
   const situation = situationOf({ headline, members, partition, safety });
   return <Sentence phrase={words.headline(situation)} violated={situation.broken !== undefined} />;
 }
 
-function Sentence({ phrase, violated }: { readonly phrase: RichText; readonly violated: boolean }): JSX.Element {
+function Sentence({
+  phrase,
+  violated,
+}: {
+  readonly phrase: RichText;
+  readonly violated: boolean;
+}): JSX.Element {
   const text = phraseText(phrase);
   const ref = useFittingType(text, 'headline-long');
   return (
-    <p ref={ref} className={violated ? 'headline headline-violated' : 'headline'} role="status" aria-live="off" aria-label={text}>
+    <p
+      ref={ref}
+      className={violated ? 'headline headline-violated' : 'headline'}
+      role="status"
+      aria-live="off"
+      aria-label={text}
+    >
       <RichTextView phrase={phrase} />
     </p>
   );
@@ -42,7 +59,14 @@ function EmbedTools(): JSX.Element {
           ['↗', words.header.openWhole, openWhole],
         ] as const
       ).map(([sign, name, act]) => (
-        <button key={sign} type="button" className="text-button" aria-label={name} title={name} onClick={act}>
+        <button
+          key={sign}
+          type="button"
+          className="text-button"
+          aria-label={name}
+          title={name}
+          onClick={act}
+        >
           {sign}
         </button>
       ))}
@@ -65,7 +89,12 @@ export function Header(): JSX.Element {
         {run !== undefined && (
           <span className="run-summary">
             {words.run(run.nodes, run.seed)}
-            <button type="button" className="run-release" title={words.otherRelease} onClick={() => show('release')}>
+            <button
+              type="button"
+              className="run-release"
+              title={words.otherRelease}
+              onClick={() => show('release')}
+            >
               {words.release(run.profile)}
             </button>
           </span>
@@ -78,7 +107,11 @@ export function Header(): JSX.Element {
         <CommandButton id="room" className="text-button present-button">
           {words.header.present}
         </CommandButton>
-        <CommandButton id="language" lang={language === 'en' ? 'zh-CN' : 'en'} aria-label={words.header.languageLabel}>
+        <CommandButton
+          id="language"
+          lang={language === 'en' ? 'zh-CN' : 'en'}
+          aria-label={words.header.languageLabel}
+        >
           {words.header.language}
         </CommandButton>
         <CommandButton id="theme" aria-label={words.header.themeLabel(words.header.theme[other])}>
@@ -90,7 +123,11 @@ export function Header(): JSX.Element {
       </nav>
       {mode === 'embed' && <EmbedTools />}
       {mode === 'room' && (
-        <CommandButton id="room" className="text-button presentation-leave" aria-label={words.header.leaveRoom}>
+        <CommandButton
+          id="room"
+          className="text-button presentation-leave"
+          aria-label={words.header.leaveRoom}
+        >
           ×
         </CommandButton>
       )}

@@ -43,7 +43,13 @@ function Samples(): JSX.Element {
         <li key={name}>
           <svg width={76} height={94} viewBox="-38 -56 76 94" aria-hidden>
             <MemberDrawing
-              shape={{ member, radius: 24, place: { x: 0, y: 0 }, label: { x: 0, y: 0, anchor: 'middle' }, crown: crownAbove(24) }}
+              shape={{
+                member,
+                radius: 24,
+                place: { x: 0, y: 0 },
+                label: { x: 0, y: 0, anchor: 'middle' },
+                crown: crownAbove(24),
+              }}
               termWord={words.stage.term}
               now={30}
             />
@@ -117,7 +123,12 @@ export function HelpDialog(): JSX.Element {
         })}
       </dl>
       <p>
-        <a className="help-notices" href="./third-party-notices.txt" target="_blank" rel="noreferrer">
+        <a
+          className="help-notices"
+          href="./third-party-notices.txt"
+          target="_blank"
+          rel="noreferrer"
+        >
           {words.help.notices}
         </a>
       </p>

@@ -3,10 +3,20 @@
 import type { JSX } from 'react';
 import { chooseHint, type Hint } from '#web/app/layout/hint-choice.ts';
 import { Invitation, isInvited, LessonButton } from '#web/features/course/Invitation.tsx';
-import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  usePage,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { useNotice } from '#web/app/layout/Notices.tsx';
 import { Explained } from '#web/shared/glossary/Explained.tsx';
-import { bringClusterViewIntoView, isPanelOpen, openPanel, type Panel } from '#web/shared/commands/panels.ts';
+import {
+  bringClusterViewIntoView,
+  isPanelOpen,
+  openPanel,
+  type Panel,
+} from '#web/shared/commands/panels.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 
 function useHintAction(): (hint: Hint) => void {
@@ -92,7 +102,8 @@ function HintText(): JSX.Element {
       </p>
     );
   }
-  if (members === undefined || partition === undefined || headline === undefined) return <p className="told" />;
+  if (members === undefined || partition === undefined || headline === undefined)
+    return <p className="told" />;
   const hint = chooseHint({ members, partition, headline, playing, waiting }, seen);
   const text = words.hints[hint.id];
   return (
@@ -130,8 +141,12 @@ function PanelButton({ panel }: { readonly panel: Panel }): JSX.Element {
 
 export function HintRow(): JSX.Element {
   const words = useMessages();
-  const inLesson = useAppState((state) => state.lesson !== undefined || state.takeover !== undefined);
-  const invited = useAppState((state) => isInvited(state) && !state.needsTime && state.takeover === undefined);
+  const inLesson = useAppState(
+    (state) => state.lesson !== undefined || state.takeover !== undefined,
+  );
+  const invited = useAppState(
+    (state) => isInvited(state) && !state.needsTime && state.takeover === undefined,
+  );
   const notice = useNotice();
   return (
     <section className="hint-row" aria-label={words.actions.next}>

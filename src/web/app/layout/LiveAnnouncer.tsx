@@ -58,8 +58,14 @@ export interface Heard {
  * What was not heard yet. Another run counts its facts anew, and so does an earlier instant: there the newest are told
  * again.
  */
-export function unheard(feed: readonly FeedItem[], { generation, seq }: Heard, heard: Heard): readonly FeedItem[] {
-  return generation !== heard.generation || seq < heard.seq ? feed : feed.filter((item) => item.seq > heard.seq);
+export function unheard(
+  feed: readonly FeedItem[],
+  { generation, seq }: Heard,
+  heard: Heard,
+): readonly FeedItem[] {
+  return generation !== heard.generation || seq < heard.seq
+    ? feed
+    : feed.filter((item) => item.seq > heard.seq);
 }
 
 export function LiveAnnouncer(): JSX.Element {
@@ -80,7 +86,12 @@ export function LiveAnnouncer(): JSX.Element {
     };
   }, [playground, words]);
   return (
-    <div className="visually-hidden" role="log" aria-live="polite" aria-label={words.controls.narrator}>
+    <div
+      className="visually-hidden"
+      role="log"
+      aria-live="polite"
+      aria-label={words.controls.narrator}
+    >
       {text}
     </div>
   );

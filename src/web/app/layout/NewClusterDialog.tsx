@@ -47,7 +47,9 @@ function inputOf(nodes: number, seed: string, more: More): NewClusterInput {
     checkQuorum: more.checkQuorum ? undefined : false,
     enableV2: more.enableV2 ? true : undefined,
     storage: more.async ? 'async' : undefined,
-    snapshotCount: /^[1-9]\d{0,8}$/.test(more.snapshotCount) ? Number(more.snapshotCount) : undefined,
+    snapshotCount: /^[1-9]\d{0,8}$/.test(more.snapshotCount)
+      ? Number(more.snapshotCount)
+      : undefined,
     latency: more.latency.trim() === '' ? undefined : more.latency.trim(),
   };
 }
@@ -83,7 +85,11 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
             value={more.profile}
             onChange={(event) => {
               const profile = profileOf(event.target.value) ?? DEFAULT_PROFILE;
-              change({ profile, preVote: preVoteOf(profile), ...(isFrom(profile, '3.6') ? { enableV2: false } : {}) });
+              change({
+                profile,
+                preVote: preVoteOf(profile),
+                ...(isFrom(profile, '3.6') ? { enableV2: false } : {}),
+              });
             }}
           >
             {CHOICE.map((profile) => (
@@ -116,7 +122,11 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
         .filter(([name]) => name !== 'enableV2' || !isFrom(more.profile, '3.6'))
         .map(([name, text]) => (
           <label key={name} className="check">
-            <input type="checkbox" checked={more[name]} onChange={(event) => change({ [name]: event.target.checked })} />
+            <input
+              type="checkbox"
+              checked={more[name]}
+              onChange={(event) => change({ [name]: event.target.checked })}
+            />
             <span>{text}</span>
           </label>
         ))}
@@ -169,7 +179,11 @@ export function NewClusterDialog(): JSX.Element {
             }}
           />
         </label>
-        <MoreSettings forRelease={forRelease} more={more} change={(part) => setMore((now) => ({ ...now, ...part }))} />
+        <MoreSettings
+          forRelease={forRelease}
+          more={more}
+          change={(part) => setMore((now) => ({ ...now, ...part }))}
+        />
         <p className="new-cluster-line">
           <span className="prompt">$</span>{' '}
           <code>

@@ -20,7 +20,11 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
         void copy(report).then(setCopied);
       }}
     >
-      {copied ? words.notices.copied : isSensitive ? words.notices.copySensitiveReport : words.notices.copyReport}
+      {copied
+        ? words.notices.copied
+        : isSensitive
+          ? words.notices.copySensitiveReport
+          : words.notices.copyReport}
     </button>
   );
 }
@@ -44,7 +48,10 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
   }, [notice, id, dismissNotice]);
   const grave = isGrave(entry);
   return (
-    <div className={grave ? 'told notice notice-grave' : 'told notice'} role={grave ? 'alert' : 'status'}>
+    <div
+      className={grave ? 'told notice notice-grave' : 'told notice'}
+      role={grave ? 'alert' : 'status'}
+    >
       <p>{words.notices.text(notice)}</p>
       {notice.type === 'stored-run-broken' && (
         <button
@@ -143,7 +150,9 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
   const list = name.endsWith('scenario') ? 'scenarios' : 'course';
   return (
     <div className="told notice notice-grave" role="alert">
-      <p>{words.notices.badParameter[problem](name.slice(0, QUOTED_MAX), value.slice(0, QUOTED_MAX))}</p>
+      <p>
+        {words.notices.badParameter[problem](name.slice(0, QUOTED_MAX), value.slice(0, QUOTED_MAX))}
+      </p>
       {problem !== 'port' && (
         <button
           type="button"
@@ -220,7 +229,8 @@ export function useNotice(): JSX.Element | undefined {
     );
   if (slow) return <SlowStart />;
   const grave = notices.findLast(isGrave);
-  if (grave === undefined && badParameter !== undefined) return <BadParameterBar {...badParameter} />;
+  if (grave === undefined && badParameter !== undefined)
+    return <BadParameterBar {...badParameter} />;
   if (grave === undefined && updateReady) return <UpdateBar />;
   const first = grave ?? notices.at(-1);
   return first === undefined ? undefined : <NoticeBar key={first.id} entry={first} />;

@@ -28,7 +28,10 @@ export function SidePanel(): JSX.Element {
   const { prefer } = useActions();
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-    const next = SIDE_PANEL_TABS[(SIDE_PANEL_TABS.indexOf(tab) + step + SIDE_PANEL_TABS.length) % SIDE_PANEL_TABS.length];
+    const next =
+      SIDE_PANEL_TABS[
+        (SIDE_PANEL_TABS.indexOf(tab) + step + SIDE_PANEL_TABS.length) % SIDE_PANEL_TABS.length
+      ];
     if (step === 0 || next === undefined) return;
     event.preventDefault();
     prefer({ railTab: next });
@@ -55,7 +58,12 @@ export function SidePanel(): JSX.Element {
           </button>
         ))}
       </div>
-      <div className="side-panel-body" role="tabpanel" id="side-panel-body" aria-labelledby={`tab-${tab}`}>
+      <div
+        className="side-panel-body"
+        role="tabpanel"
+        id="side-panel-body"
+        aria-labelledby={`tab-${tab}`}
+      >
         <ErrorBoundary resetKey={tab}>
           <TabBody tab={tab} />
         </ErrorBoundary>

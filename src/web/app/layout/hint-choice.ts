@@ -22,8 +22,15 @@ interface Seen extends Pick<Frame, 'members' | 'partition' | 'headline' | 'playi
 /** The first member that runs on the smallest side, if that has no majority and the leader is elsewhere. */
 function minority({ members, partition, headline }: Seen): string | undefined {
   const smallest = [...partition].sort((a, b) => a.length - b.length)[0] ?? [];
-  if (headline.type !== 'leader' || smallest.includes(headline.leader) || smallest.length * 2 >= members.length) return undefined;
-  return smallest.find((name) => members.some((member) => member.name === name && member.life === 'up'));
+  if (
+    headline.type !== 'leader' ||
+    smallest.includes(headline.leader) ||
+    smallest.length * 2 >= members.length
+  )
+    return undefined;
+  return smallest.find((name) =>
+    members.some((member) => member.name === name && member.life === 'up'),
+  );
 }
 
 /** What would let a majority meet again; undefined if one can. */
@@ -40,7 +47,8 @@ function towardsQuorum({ headline }: Seen): Hint | undefined {
 /** @param seen what the visitor has already done. */
 export function chooseHint(frame: Seen, seen: readonly Milestone[]): Hint {
   const { headline, members } = frame;
-  const first = (life: string): string | undefined => members.find((member) => member.life === life)?.name;
+  const first = (life: string): string | undefined =>
+    members.find((member) => member.life === life)?.name;
   const down = members.find(({ life, isLost }) => life === 'dead' && isLost !== true)?.name;
   const frozen = first('frozen');
   const crashed = first('crashed');
@@ -49,7 +57,9 @@ export function chooseHint(frame: Seen, seen: readonly Milestone[]): Hint {
   if (rescue !== undefined) return rescue;
   if (frame.partition.length > 1) {
     const small = minority(frame);
-    return small !== undefined && (frame.waiting || !seen.includes('minority')) ? hint('write-minority', small) : hint('heal');
+    return small !== undefined && (frame.waiting || !seen.includes('minority'))
+      ? hint('write-minority', small)
+      : hint('heal');
   }
   // First the others find a new leader: whoever starts the old one now does not see how.
   if (headline.type !== 'leader') return hint('wait-election');

@@ -50,7 +50,9 @@ function Answer({ request }: { readonly request: RequestState }): JSX.Element {
 
 function useEndpoint(): readonly [string, readonly string[]] {
   const chosen = useAppState((state) => state.endpoint);
-  const leader = useAppState((state) => (state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined));
+  const leader = useAppState((state) =>
+    state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
+  );
   const members = useAppState((state) => state.frame?.members);
   const names = members?.map((member) => member.name) ?? [];
   return [chosen ?? leader ?? names[0] ?? '', names];

@@ -2,7 +2,10 @@
 
 import { useMemo, type JSX } from 'react';
 import type { ClientView } from '#protocol/frame.ts';
-import { clusterViewScene, type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import {
+  clusterViewScene,
+  type ClusterViewScene,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -25,15 +28,32 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   const partition = useAppState((state) => state.frame?.partition);
   const bare = useIsToolbarHidden();
   return useMemo(() => {
-    if (members === undefined || clients === undefined || links === undefined || partition === undefined || size.width === 0)
+    if (
+      members === undefined ||
+      clients === undefined ||
+      links === undefined ||
+      partition === undefined ||
+      size.width === 0
+    )
       return undefined;
     const present = clients.length === 0 ? [USER] : clients;
-    return clusterViewScene({ members, clients: present, links, partition }, size.width, size.height, { bare });
+    return clusterViewScene(
+      { members, clients: present, links, partition },
+      size.width,
+      size.height,
+      { bare },
+    );
   }, [members, clients, links, partition, size, bare]);
 }
 
 /** The line under the pen, and what it would do. */
-function StrokeLine({ stroke, width }: { readonly stroke: Stroke; readonly width: number }): JSX.Element {
+function StrokeLine({
+  stroke,
+  width,
+}: {
+  readonly stroke: Stroke;
+  readonly width: number;
+}): JSX.Element {
   const words = useMessages();
   const { points, meaning } = stroke;
   const at = points.at(-1) ?? { x: 0, y: 0 };
@@ -70,7 +90,13 @@ export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JS
       {...handlers}
     >
       <defs>
-        <pattern id="frozen-hatch" width={8} height={8} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <pattern
+          id="frozen-hatch"
+          width={8}
+          height={8}
+          patternUnits="userSpaceOnUse"
+          patternTransform="rotate(45)"
+        >
           <path className="hatch-line" d="M0 0V8" />
         </pattern>
       </defs>

@@ -6,7 +6,11 @@ import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
 import { MemberCard } from '#web/features/member/MemberCard.tsx';
-import { fittingScale, leastClusterViewHeight, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
+import {
+  fittingScale,
+  leastClusterViewHeight,
+  type RingLayout,
+} from '#web/features/cluster/drawing/ring-layout.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
@@ -14,13 +18,21 @@ import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.
 import { WhatHappened } from '#web/features/cluster/WhatHappened.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
-const SpaceTime = lazy(async () => ({ default: (await import('#web/features/space-time/SpaceTime.tsx')).SpaceTime }));
-const RingTable = lazy(async () => ({ default: (await import('#web/features/cluster/RingTable.tsx')).RingTable }));
+const SpaceTime = lazy(async () => ({
+  default: (await import('#web/features/space-time/SpaceTime.tsx')).SpaceTime,
+}));
+const RingTable = lazy(async () => ({
+  default: (await import('#web/features/cluster/RingTable.tsx')).RingTable,
+}));
 
 function Tools(): JSX.Element {
   const words = useMessages();
   const request = useAppState((state) => state.preferences.request);
-  const cut = useAppState((state) => (state.frame?.partition.length ?? 0) > 1 || (state.frame?.links.some((link) => link.cut) ?? false));
+  const cut = useAppState(
+    (state) =>
+      (state.frame?.partition.length ?? 0) > 1 ||
+      (state.frame?.links.some((link) => link.cut) ?? false),
+  );
   const several = useAppState((state) => (state.frame?.members.length ?? 0) > 1);
   return (
     <div className="cluster-view-tools" role="toolbar" aria-label={words.stage.title}>
@@ -88,11 +100,20 @@ function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.El
   const { cut, letGo } = useActions();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   return (
-    <div className="cluster-view-tools choosing" role="toolbar" aria-label={words.actions.cutNetwork}>
+    <div
+      className="cluster-view-tools choosing"
+      role="toolbar"
+      aria-label={words.actions.cutNetwork}
+    >
       <span className="choosing-text" role="status">
         {words.actions.chosen(chosen)}
       </span>
-      <button type="button" className="button button-danger" disabled={chosen.length === 0 || chosen.length === count} onClick={cut}>
+      <button
+        type="button"
+        className="button button-danger"
+        disabled={chosen.length === 0 || chosen.length === count}
+        onClick={cut}
+      >
         {words.actions.cutHere} <kbd aria-hidden>↵</kbd>
       </button>
       <button type="button" className="button" onClick={letGo}>
@@ -123,17 +144,28 @@ export function ClusterViewCard(): JSX.Element {
   const [ref, place] = useSize<HTMLDivElement>();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   const most = useAppState((state) => SCALE_MAX[state.mode]);
-  const zoom = most === undefined ? 1 : fittingScale(count, place.width, place.height, most, { bare });
-  const size = useMemo(() => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }), [place, zoom]);
+  const zoom =
+    most === undefined ? 1 : fittingScale(count, place.width, place.height, most, { bare });
+  const size = useMemo(
+    () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
+    [place, zoom],
+  );
   const scene = useClusterViewScene(size);
   const selected = useAppState((state) => selectedMember(state.selected));
   const choosing = useAppState((state) => state.choosing);
-  const detailed = useAppState((state) => state.preferences.rail && state.preferences.railTab === 'member');
+  const detailed = useAppState(
+    (state) => state.preferences.rail && state.preferences.railTab === 'member',
+  );
   const shape = scene?.members.find((each) => each.member.name === selected);
-  const wanted = useAppState(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
+  const wanted = useAppState(({ preferences }) =>
+    preferences.table ? 'table' : preferences.stage,
+  );
   // Sides are chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
-  const minHeight = Math.max(leastClusterViewHeight(count, size.width, { bare }), view === 'time' ? SPACE_TIME_HEIGHT : 0);
+  const minHeight = Math.max(
+    leastClusterViewHeight(count, size.width, { bare }),
+    view === 'time' ? SPACE_TIME_HEIGHT : 0,
+  );
   return (
     <section
       className={`card cluster-view-card${choosing === undefined ? '' : ' cluster-view-choosing'}${bare ? ' cluster-view-bare' : ''}`}
@@ -157,11 +189,15 @@ export function ClusterViewCard(): JSX.Element {
           )}
           <div className="one-row cluster-view-top">
             {choosing === undefined ? <Tools /> : !bare && <ChoosingBar chosen={choosing} />}
-            {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && <Legend all={false} />}
+            {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && (
+              <Legend all={false} />
+            )}
           </div>
-          {scene !== undefined && shape !== undefined && choosing === undefined && view === 'ring' && !detailed && (
-            <MemberCard shape={shape} scene={scene} />
-          )}
+          {scene !== undefined &&
+            shape !== undefined &&
+            choosing === undefined &&
+            view === 'ring' &&
+            !detailed && <MemberCard shape={shape} scene={scene} />}
         </div>
       </div>
     </section>

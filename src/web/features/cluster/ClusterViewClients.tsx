@@ -9,15 +9,19 @@ import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
 /** An activity as far as there is room for it. */
-const shortActivity = (activity: string, most: number): string => (activity.length > most ? `${activity.slice(0, most - 1)}…` : activity);
+const shortActivity = (activity: string, most: number): string =>
+  activity.length > most ? `${activity.slice(0, most - 1)}…` : activity;
 /** A name keeps its end, which tells clients of one kind apart. */
-const shortName = (name: string, most: number): string => (name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name);
+const shortName = (name: string, most: number): string =>
+  name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name;
 
 const Client = memo(function Client({ shape }: { readonly shape: ClientShape }): JSX.Element {
   const words = useMessages();
   const { select } = useActions();
   const { client, place, label, link, characters, nameCharacters } = shape;
-  const selected = useAppState((state) => state.selected?.type === 'client' && state.selected.name === client.name);
+  const selected = useAppState(
+    (state) => state.selected?.type === 'client' && state.selected.name === client.name,
+  );
   const pointing = usePointing({ type: 'client', name: client.name });
   const menu = useMenu({ type: 'client', name: client.name });
   const name = clientName(client.name, words);
@@ -32,7 +36,9 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
   };
   return (
     <g className={client.frozen ? 'client client-frozen' : 'client'}>
-      {link !== undefined && <line className="client-link" x1={link[0].x} y1={link[0].y} x2={link[1].x} y2={link[1].y} />}
+      {link !== undefined && (
+        <line className="client-link" x1={link[0].x} y1={link[0].y} x2={link[1].x} y2={link[1].y} />
+      )}
       <g
         role="button"
         tabIndex={0}
@@ -50,7 +56,11 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
         {...pointing}
       >
         <circle className="halo" cx={place.x} cy={place.y} r={20} />
-        <path className="client-mark" transform={`translate(${place.x} ${place.y})`} d="M0 -10L10 0L0 10L-10 0Z" />
+        <path
+          className="client-mark"
+          transform={`translate(${place.x} ${place.y})`}
+          d="M0 -10L10 0L0 10L-10 0Z"
+        />
         <text className="client-name" x={label.x} y={label.y} textAnchor={label.anchor}>
           {shortName(name, nameCharacters)}
         </text>

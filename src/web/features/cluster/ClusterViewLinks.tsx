@@ -24,12 +24,15 @@ interface Pull {
 
 const distanceOf = ({ from, at }: Pull, link: LinkShape): number => {
   const length = Math.max(1, Math.hypot(link.b.x - link.a.x, link.b.y - link.a.y));
-  return Math.abs(((at.x - from.x) * (link.b.y - link.a.y) - (at.y - from.y) * (link.b.x - link.a.x)) / length);
+  return Math.abs(
+    ((at.x - from.x) * (link.b.y - link.a.y) - (at.y - from.y) * (link.b.x - link.a.x)) / length,
+  );
 };
 
 const isLink = (selection: Selection | undefined, link: LinkShape): boolean =>
   selection?.type === 'link' &&
-  ((selection.from === link.from && selection.to === link.to) || (selection.from === link.to && selection.to === link.from));
+  ((selection.from === link.from && selection.to === link.to) ||
+    (selection.from === link.to && selection.to === link.from));
 
 /** The mark of a link of which one way is cut: a bar across it, and an arrow for the way that is left. */
 function OneWay({ link }: { readonly link: LinkShape }): JSX.Element | undefined {
@@ -46,16 +49,25 @@ function OneWay({ link }: { readonly link: LinkShape }): JSX.Element | undefined
   );
 }
 
-const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShape; readonly words: LocaleMessages }): JSX.Element {
+const LinkHit = memo(function LinkHit({
+  link,
+  words,
+}: {
+  readonly link: LinkShape;
+  readonly words: LocaleMessages;
+}): JSX.Element {
   const { openMenu, say } = useActions();
   const pointing = usePointing({ type: 'link', from: link.from, to: link.to });
-  const selected = useAppState((state) => isLink(state.selected, link) || isLink(state.pointed, link));
+  const selected = useAppState(
+    (state) => isLink(state.selected, link) || isLink(state.pointed, link),
+  );
   const menu = useMenu({ type: 'link', from: link.from, to: link.to });
   const [pull, setPull] = useState<Pull>();
   const pressed = useRef<Pull | undefined>(undefined);
   const distance = pull === undefined ? 0 : distanceOf(pull, link);
   const pulled = distance >= CLICK;
-  const drawing = (event: PointerEvent<SVGGElement>): Element => event.currentTarget.ownerSVGElement ?? event.currentTarget;
+  const drawing = (event: PointerEvent<SVGGElement>): Element =>
+    event.currentTarget.ownerSVGElement ?? event.currentTarget;
   const finish = (event: PointerEvent<SVGGElement>): void => {
     const from = pressed.current;
     pressed.current = undefined;
@@ -63,7 +75,8 @@ const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShap
     menu.onPointerUp();
     if (from === undefined) return;
     const moved = distanceOf({ ...from, at: pointOn(event, drawing(event)) }, link);
-    if (moved >= CLICK) say(linkLine(link.from, link.to, 'both', `--latency ${pulledLatency(moved) / 1000}ms`));
+    if (moved >= CLICK)
+      say(linkLine(link.from, link.to, 'both', `--latency ${pulledLatency(moved) / 1000}ms`));
     else openMenu({ type: 'link', from: link.from, to: link.to }, event.clientX, event.clientY);
   };
   return (
@@ -92,11 +105,18 @@ const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShap
       }}
       onClick={(event) => {
         // A finger has no drag here: a tap opens the menu.
-        if (event.detail > 0 && pressed.current === undefined && matchMedia('(pointer: coarse)').matches)
+        if (
+          event.detail > 0 &&
+          pressed.current === undefined &&
+          matchMedia('(pointer: coarse)').matches
+        )
           openMenu({ type: 'link', from: link.from, to: link.to }, event.clientX, event.clientY);
       }}
     >
-      <title>{words.controls.menuOf.link(link.from, link.to) + (link.note === '' ? '' : `: ${link.note}`)}</title>
+      <title>
+        {words.controls.menuOf.link(link.from, link.to) +
+          (link.note === '' ? '' : `: ${link.note}`)}
+      </title>
       <line
         className={`link${link.severed ? ' link-severed' : ''}${link.idle ? ' link-idle' : ''}${pulled ? ' link-pulled' : ''}`}
         x1={link.a.x}
@@ -126,7 +146,11 @@ const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShap
 });
 
 /** Links, cuts across them, and what is written on all of them. */
-export const ClusterViewLinks = memo(function ClusterViewLinks({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+export const ClusterViewLinks = memo(function ClusterViewLinks({
+  scene,
+}: {
+  readonly scene: ClusterViewScene;
+}): JSX.Element {
   const words = useMessages();
   const { ring } = scene;
   return (

@@ -3,7 +3,11 @@
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { keptOnClusterView, LABEL_LINE, CLUSTER_VIEW_TYPE } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  keptOnClusterView,
+  LABEL_LINE,
+  CLUSTER_VIEW_TYPE,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
@@ -76,12 +80,23 @@ const MemberButton = memo(function MemberButton({
         {member.name}
       </text>
       {status.map((line, at) => (
-        <text key={line} className="member-role" x={label.x} y={label.y + (at + 1) * LABEL_LINE} textAnchor={label.anchor}>
+        <text
+          key={line}
+          className="member-role"
+          x={label.x}
+          y={label.y + (at + 1) * LABEL_LINE}
+          textAnchor={label.anchor}
+        >
           {line}
         </text>
       ))}
       {faults !== '' && (
-        <text className="member-faults" x={label.x} y={label.y + (status.length + 1) * LABEL_LINE - 1} textAnchor={label.anchor}>
+        <text
+          className="member-faults"
+          x={label.x}
+          y={label.y + (status.length + 1) * LABEL_LINE - 1}
+          textAnchor={label.anchor}
+        >
           {keptOnClusterView(faults, label, faultType, width)}
         </text>
       )}

@@ -2,12 +2,21 @@
 
 import { useMemo, type JSX, type ReactNode } from 'react';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
-import { BundleDrawing, MessageDrawing, type Emphasis } from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import {
+  BundleDrawing,
+  MessageDrawing,
+  type Emphasis,
+} from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  usePage,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 
@@ -17,12 +26,21 @@ const NO_CROWD: readonly CrowdView[] = [];
 /** How messages stand to what is selected or pointed at. */
 function useEmphasis(): (id: number) => Emphasis {
   const { causes, effects } = useAppState((state) => state.related);
-  const selected = useAppState((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
-  return (id) => (id === selected ? 'selected' : causes.has(id) ? 'cause' : effects.has(id) ? 'effect' : 'none');
+  const selected = useAppState((state) =>
+    state.selected?.type === 'message' ? state.selected.id : undefined,
+  );
+  return (id) =>
+    id === selected ? 'selected' : causes.has(id) ? 'cause' : effects.has(id) ? 'effect' : 'none';
 }
 
 /** What of a message can be pointed at, clicked and asked for its menu. */
-function MessageHit({ id, children }: { readonly id: number; readonly children: ReactNode }): JSX.Element {
+function MessageHit({
+  id,
+  children,
+}: {
+  readonly id: number;
+  readonly children: ReactNode;
+}): JSX.Element {
   const { select, openMenu } = useActions();
   const pointing = usePointing({ type: 'message', id });
   return (
@@ -62,7 +80,11 @@ export function ClusterViewMessages({ scene }: { readonly scene: ClusterViewScen
         <BundleDrawing
           key={bundle.key}
           bundle={bundle}
-          label={words.stage.bundle(bundle.count, clientName(bundle.from, words), clientName(bundle.to, words))}
+          label={words.stage.bundle(
+            bundle.count,
+            clientName(bundle.from, words),
+            clientName(bundle.to, words),
+          )}
         />
       ))}
       {shapes.map((shape, at) => {

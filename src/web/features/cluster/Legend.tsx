@@ -3,7 +3,10 @@ import type { MessageForm } from '#web/features/cluster/drawing/message-place.ts
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
-const SHORT: readonly (readonly [MessageForm, 'append' | 'ack' | 'vote' | 'heartbeat' | 'client'])[] = [
+const SHORT: readonly (readonly [
+  MessageForm,
+  'append' | 'ack' | 'vote' | 'heartbeat' | 'client',
+])[] = [
   ['append', 'append'],
   ['ack', 'ack'],
   ['vote', 'vote'],
@@ -14,7 +17,9 @@ const SHORT: readonly (readonly [MessageForm, 'append' | 'ack' | 'vote' | 'heart
 /** The shapes of the messages, with their words; `all` adds the rarer ones. */
 export function Legend({ all }: { readonly all: boolean }): JSX.Element {
   const words = useMessages();
-  const items = all ? [...SHORT, ['nack', 'nack'] as const, ['snapshot', 'snapshot'] as const] : SHORT;
+  const items = all
+    ? [...SHORT, ['nack', 'nack'] as const, ['snapshot', 'snapshot'] as const]
+    : SHORT;
   return (
     <ul className="legend" aria-label={words.legend.title}>
       {items.map(([form, name]) => (

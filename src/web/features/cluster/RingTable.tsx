@@ -13,7 +13,13 @@ import { TableHead } from '#web/shared/components/TableHead.tsx';
 /** Messages listed at most. */
 const MESSAGES_MAX = 40;
 
-function ActionsOf({ target, name }: { readonly target: MenuTarget; readonly name: string }): JSX.Element {
+function ActionsOf({
+  target,
+  name,
+}: {
+  readonly target: MenuTarget;
+  readonly name: string;
+}): JSX.Element {
   const words = useMessages();
   const { openMenu } = useActions();
   return (
@@ -39,7 +45,16 @@ function Members(): JSX.Element {
   return (
     <table className="table">
       <caption>{table.members}</caption>
-      <TableHead columns={[table.member, table.state, table.term, table.commit, table.faults, words.controls.actions]} />
+      <TableHead
+        columns={[
+          table.member,
+          table.state,
+          table.term,
+          table.commit,
+          table.faults,
+          words.controls.actions,
+        ]}
+      />
       <tbody>
         {members.map((member) => (
           <tr key={member.name}>
@@ -81,7 +96,9 @@ function Links(): JSX.Element {
               <tr key={`${from}>${to}`}>
                 <th scope="row">{clientName(from, words)}</th>
                 <td>{clientName(to, words)}</td>
-                <td>{words.clauses([...(cut ? [table.cut] : []), ...(note === '' ? [] : [note])])}</td>
+                <td>
+                  {words.clauses([...(cut ? [table.cut] : []), ...(note === '' ? [] : [note])])}
+                </td>
                 <td>
                   <ActionsOf target={{ type: 'link', from, to }} name={`${from} – ${to}`} />
                 </td>
@@ -103,22 +120,31 @@ function Messages(): JSX.Element {
     <>
       <table className="table">
         <caption>{table.messages}</caption>
-        <TableHead columns={[table.kind, table.from, table.to, table.arrives, words.controls.actions]} />
+        <TableHead
+          columns={[table.kind, table.from, table.to, table.arrives, words.controls.actions]}
+        />
         <tbody>
           {messages.slice(0, MESSAGES_MAX).map(({ id, kind, from, to, arrivesAt, lost }) => (
             <tr key={`${id}${lost === undefined ? '' : '-lost'}`}>
               <th scope="row">{words.kinds[kind]}</th>
               <td>{clientName(from, words)}</td>
               <td>{clientName(to, words)}</td>
-              <td className="mono">{lost === undefined ? `${formatTime(arrivesAt)} s` : words.legend.lost}</td>
+              <td className="mono">
+                {lost === undefined ? `${formatTime(arrivesAt)} s` : words.legend.lost}
+              </td>
               <td>
-                <ActionsOf target={{ type: 'message', id }} name={words.stage.message(words.kinds[kind], from, to)} />
+                <ActionsOf
+                  target={{ type: 'message', id }}
+                  name={words.stage.message(words.kinds[kind], from, to)}
+                />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {messages.length > MESSAGES_MAX && <p className="quiet">{table.more(messages.length - MESSAGES_MAX)}</p>}
+      {messages.length > MESSAGES_MAX && (
+        <p className="quiet">{table.more(messages.length - MESSAGES_MAX)}</p>
+      )}
     </>
   );
 }
@@ -126,7 +152,12 @@ function Messages(): JSX.Element {
 export function RingTable(): JSX.Element {
   const words = useMessages();
   return (
-    <div className="ring-table scroll" role="region" tabIndex={0} aria-label={words.controls.table.title}>
+    <div
+      className="ring-table scroll"
+      role="region"
+      tabIndex={0}
+      aria-label={words.controls.table.title}
+    >
       <Members />
       <Links />
       <Messages />

@@ -24,7 +24,11 @@ function useNewestEvent(): Event | undefined {
     const look = ({ frame, feed }: PlaygroundState): void => {
       if (frame === undefined) return;
       const { now, playing, messages, run } = frame;
-      telling = tell(telling, { now, playing, messages, generation: run.generation, feed }, performance.now());
+      telling = tell(
+        telling,
+        { now, playing, messages, generation: run.generation, feed },
+        performance.now(),
+      );
       setEvent(telling.event);
     };
     look(store.getState());
@@ -39,7 +43,9 @@ function useNewestEvent(): Event | undefined {
 }
 
 function sentence(event: Event, words: LocaleMessages): string {
-  return event.type === 'fact' ? words.told.fact(event.item) : words.told[event.type](event.message, words.kinds[event.message.kind]);
+  return event.type === 'fact'
+    ? words.told.fact(event.item)
+    : words.told[event.type](event.message, words.kinds[event.message.kind]);
 }
 
 export function WhatHappened(): JSX.Element {
@@ -51,7 +57,8 @@ export function WhatHappened(): JSX.Element {
     <p ref={ref} className="what-happened" aria-label={words.told.label}>
       {event !== undefined && (
         <>
-          <Explained text={text} /> <span className="what-happened-at">{formatTime(event.at)} s</span>
+          <Explained text={text} />{' '}
+          <span className="what-happened-at">{formatTime(event.at)} s</span>
         </>
       )}
     </p>

@@ -9,7 +9,15 @@ const SAVED: FeedEvent = { type: 'saved', bytes: 40, lastIndex: 9 };
 const APPLIED: FeedEvent = { type: 'applied', index: 9, label: 'put a 1', revision: 2 };
 const COMMITTED: FeedEvent = { type: 'committed', index: 9, holders: ['etcd-1', 'etcd-2'] };
 
-const item = (seq: number, fact: FeedEvent, at = seq): FeedItem => ({ seq, id: seq, cause: 0, at, member: 'etcd-1', term: 2, fact });
+const item = (seq: number, fact: FeedEvent, at = seq): FeedItem => ({
+  seq,
+  id: seq,
+  cause: 0,
+  at,
+  member: 'etcd-1',
+  term: 2,
+  fact,
+});
 const seen = (feed: readonly FeedItem[], rest: Partial<Seen> = {}): Seen => ({
   generation: 1,
   feed,
@@ -18,7 +26,8 @@ const seen = (feed: readonly FeedItem[], rest: Partial<Seen> = {}): Seen => ({
   messages: [],
   ...rest,
 });
-const told = ({ event }: Telling): string | undefined => (event?.type === 'fact' ? event.item.fact.type : event?.type);
+const told = ({ event }: Telling): string | undefined =>
+  event?.type === 'fact' ? event.item.fact.type : event?.type;
 const heartbeat: MessageView = {
   id: 5,
   from: 'etcd-1',

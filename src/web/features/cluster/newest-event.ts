@@ -57,22 +57,30 @@ export interface Telling {
   readonly seen: Pick<Seen, 'generation' | 'now' | 'messages'> & { readonly seq: number };
 }
 
-export const NOTHING_TOLD: Telling = { event: undefined, since: -Infinity, seen: { generation: -1, now: 0, messages: [], seq: 0 } };
+export const NOTHING_TOLD: Telling = {
+  event: undefined,
+  since: -Infinity,
+  seen: { generation: -1, now: 0, messages: [], seq: 0 },
+};
 
 /** The newest of those that matter most. */
 function mostImportant(items: readonly FeedItem[]): FeedItem | undefined {
   let best: FeedItem | undefined;
-  for (const item of items) if (weightOf(item) > 0 && (best === undefined || weightOf(item) >= weightOf(best))) best = item;
+  for (const item of items)
+    if (weightOf(item) > 0 && (best === undefined || weightOf(item) >= weightOf(best))) best = item;
   return best;
 }
 
 /** A step through a calm cluster moves a message, and no more. */
 function moved(before: readonly MessageView[], { now, messages }: Seen): Event | undefined {
   const arrived = before.find(
-    ({ id, arrivesAt, lost }) => arrivesAt <= now && lost === undefined && messages.every((one) => one.id !== id),
+    ({ id, arrivesAt, lost }) =>
+      arrivesAt <= now && lost === undefined && messages.every((one) => one.id !== id),
   );
   if (arrived !== undefined) return { type: 'arrived', at: now, message: arrived };
-  const sent = messages.find(({ id, sentAt }) => sentAt === now && before.every((one) => one.id !== id));
+  const sent = messages.find(
+    ({ id, sentAt }) => sentAt === now && before.every((one) => one.id !== id),
+  );
   return sent === undefined ? undefined : { type: 'sent', at: now, message: sent };
 }
 
@@ -87,12 +95,16 @@ export function tell(telling: Telling, seen: Seen, wall: number): Telling {
   // Where time stands it is the newest instant that is seen.
   const best = mostImportant(playing ? fresh : fresh.filter(({ at }) => at === last?.at));
   if (best === undefined) {
-    const event = playing || isElsewhere || now === told.now ? undefined : moved(told.messages, seen);
+    const event =
+      playing || isElsewhere || now === told.now ? undefined : moved(told.messages, seen);
     if (event !== undefined) return { event, since: wall, seen: here };
-    return isElsewhere ? { event: undefined, since: wall, seen: here } : { ...telling, seen: { ...here, seq: told.seq } };
+    return isElsewhere
+      ? { event: undefined, since: wall, seen: here }
+      : { ...telling, seen: { ...here, seq: told.seq } };
   }
   const shown = telling.event?.type === 'fact' ? weightOf(telling.event.item) : 0;
   const stays = weightOf(best) > shown ? SHOWN_MILLIS : READ_MILLIS;
-  if (playing && !isElsewhere && wall - telling.since < stays) return { ...telling, seen: { ...here, seq: told.seq } };
+  if (playing && !isElsewhere && wall - telling.since < stays)
+    return { ...telling, seen: { ...here, seq: told.seq } };
   return { event: { type: 'fact', at: best.at, item: best }, since: wall, seen: here };
 }

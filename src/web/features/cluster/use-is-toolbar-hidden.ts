@@ -10,6 +10,7 @@ export function useIsToolbarHidden(): boolean {
   const isNarrow = useMedia(NARROW);
   return useAppState(
     ({ mode, lesson, takeover }) =>
-      mode === 'room' || (isNarrow && lesson !== undefined && (lesson.phase !== 'doing' || takeover !== undefined)),
+      mode === 'room' ||
+      (isNarrow && lesson !== undefined && (lesson.phase !== 'doing' || takeover !== undefined)),
   );
 }

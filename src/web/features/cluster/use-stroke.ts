@@ -51,8 +51,15 @@ export function useStroke(scene: ClusterViewScene): readonly [Stroke | undefined
     stroke,
     {
       onPointerDown: (event) => {
-        const onGround = event.target instanceof Element && event.target.closest('[data-hit]') === null;
-        if (!onGround || event.button !== 0 || scene.members.length < 2 || (event.pointerType === 'touch' && !choosing)) return;
+        const onGround =
+          event.target instanceof Element && event.target.closest('[data-hit]') === null;
+        if (
+          !onGround ||
+          event.button !== 0 ||
+          scene.members.length < 2 ||
+          (event.pointerType === 'touch' && !choosing)
+        )
+          return;
         event.currentTarget.setPointerCapture(event.pointerId);
         points.current = [pointOn(event, event.currentTarget)];
       },
@@ -61,7 +68,8 @@ export function useStroke(scene: ClusterViewScene): readonly [Stroke | undefined
         if (drawn === undefined) return;
         const point = pointOn(event, event.currentTarget);
         const last = drawn.at(-1);
-        if (last !== undefined && Math.hypot(point.x - last.x, point.y - last.y) < POINT_STEP) return;
+        if (last !== undefined && Math.hypot(point.x - last.x, point.y - last.y) < POINT_STEP)
+          return;
         if (drawn.length < POINTS_MAX) drawn.push(point);
         setStroke({ points: [...drawn], meaning: readStroke(scene, drawn) });
       },

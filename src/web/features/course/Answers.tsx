@@ -14,7 +14,8 @@ function Clicked({ lesson }: { readonly lesson: LessonView }): JSX.Element | und
   const state = right === undefined ? 'open' : right === chosen ? 'true' : 'false';
   return (
     <p className="lesson-clicked" data-state={state}>
-      {words.chosen(name(chosen))} {right !== undefined && (right === chosen ? words.right : words.was(name(right)))}
+      {words.chosen(name(chosen))}{' '}
+      {right !== undefined && (right === chosen ? words.right : words.was(name(right)))}
     </p>
   );
 }
@@ -42,7 +43,11 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
               <kbd aria-hidden>{i + 1}</kbd>
               <span>
                 <Sentence text={text} />
-                {state !== 'open' && <span className="lesson-verdict">{state === 'true' ? words.right : words.wrong}</span>}
+                {state !== 'open' && (
+                  <span className="lesson-verdict">
+                    {state === 'true' ? words.right : words.wrong}
+                  </span>
+                )}
               </span>
             </button>
           </li>

@@ -24,8 +24,19 @@ function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
       <span>
         <Sentence text={head.title} />
       </span>
-      <span className="quiet">{progress?.done === true ? words.done : isBegun ? words.place(progress.beat + 1, head.beats) : ''}</span>
-      <button type="button" className="button" disabled={opening !== undefined} onClick={() => openLesson(head.name)}>
+      <span className="quiet">
+        {progress?.done === true
+          ? words.done
+          : isBegun
+            ? words.place(progress.beat + 1, head.beats)
+            : ''}
+      </span>
+      <button
+        type="button"
+        className="button"
+        disabled={opening !== undefined}
+        onClick={() => openLesson(head.name)}
+      >
         {isBegun ? words.resume : words.open}
       </button>
     </li>
@@ -41,14 +52,20 @@ function Progress(): JSX.Element {
   return (
     <section className="course-progress">
       <p className="quiet">{words.lesson.progress}</p>
-      <button type="button" className="button" onClick={() => saveFile('course.json', progressToFile(course), 'application/json')}>
+      <button
+        type="button"
+        className="button"
+        onClick={() => saveFile('course.json', progressToFile(course), 'application/json')}
+      >
         {words.lesson.saveProgress}
       </button>
       <button type="button" className="button" onClick={() => input.current?.click()}>
         {words.lesson.readProgress}
       </button>
       <FileInput input={input} label={words.lesson.readProgress} />
-      {unopened !== undefined && <p role="alert">{words.files.notOpened(unopened.name, unopened.reason)}</p>}
+      {unopened !== undefined && (
+        <p role="alert">{words.files.notOpened(unopened.name, unopened.reason)}</p>
+      )}
     </section>
   );
 }
@@ -59,7 +76,8 @@ export function CourseDialog(): JSX.Element {
   const { showSheets } = useActions();
   const heads = useHeads();
   const loadFailed = useAppState((state) => state.loadFailed);
-  const chapterOf = ({ chapter }: LessonSummary): string => (chapter === undefined ? '' : sayIn(chapter, language)[1]);
+  const chapterOf = ({ chapter }: LessonSummary): string =>
+    chapter === undefined ? '' : sayIn(chapter, language)[1];
   const chapters = [...new Set(heads?.map(chapterOf))];
   return (
     <Dialog title={words.course} isTall>
@@ -73,7 +91,13 @@ export function CourseDialog(): JSX.Element {
             <button
               type="button"
               className="text-button"
-              onClick={() => showSheets((heads ?? []).filter((head) => chapterOf(head) === chapter).map(({ name }) => name))}
+              onClick={() =>
+                showSheets(
+                  (heads ?? [])
+                    .filter((head) => chapterOf(head) === chapter)
+                    .map(({ name }) => name),
+                )
+              }
             >
               {words.paper}
             </button>

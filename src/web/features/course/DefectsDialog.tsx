@@ -10,7 +10,13 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import '#web/features/course/lesson.css';
 import '#web/shared/styles/share.css';
 
-function Defect({ head, onSaid }: { readonly head: LessonSummary; readonly onSaid: (text: string) => void }): JSX.Element {
+function Defect({
+  head,
+  onSaid,
+}: {
+  readonly head: LessonSummary;
+  readonly onSaid: (text: string) => void;
+}): JSX.Element {
   const words = useMessages();
   const { copy, lessonLink, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening !== undefined);
@@ -24,13 +30,22 @@ function Defect({ head, onSaid }: { readonly head: LessonSummary; readonly onSai
         <Sentence text={head.title} />
       </h3>
       <div className="share-row">
-        <button type="button" className="button button-strong" disabled={opening} onClick={() => openLesson(head.name, 0)}>
+        <button
+          type="button"
+          className="button button-strong"
+          disabled={opening}
+          onClick={() => openLesson(head.name, 0)}
+        >
           {words.scenarios.open}
         </button>
         <button type="button" className="button" onClick={() => void copyLink()}>
           {words.scenarios.copyLink}
         </button>
-        <a href={`https://github.com/etcd-io/etcd/issues/${number}`} target="_blank" rel="noreferrer">
+        <a
+          href={`https://github.com/etcd-io/etcd/issues/${number}`}
+          target="_blank"
+          rel="noreferrer"
+        >
           {words.lesson.defects.issue(number)}
         </a>
       </div>

@@ -22,7 +22,13 @@ export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element |
   );
 }
 
-function Way({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
+function Way({
+  title,
+  lines,
+}: {
+  readonly title: string;
+  readonly lines: readonly string[];
+}): JSX.Element {
   return (
     <section>
       <h3>{title}</h3>
@@ -46,7 +52,10 @@ export function DoneWays({ ways }: Pick<LessonView, 'ways'>): JSX.Element | unde
   return (
     <div className="lesson-ways">
       <Way title={words.ownWay(own.length)} lines={own} />
-      <Way title={words.knownWay(Math.min(own.length, known.length))} lines={own.length < known.length ? own : known} />
+      <Way
+        title={words.knownWay(Math.min(own.length, known.length))}
+        lines={own.length < known.length ? own : known}
+      />
     </div>
   );
 }

@@ -6,7 +6,11 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 
 /** Nobody has done anything yet, or begun a lesson. */
 export const isInvited = ({ course, lesson, mode, preferences }: PlaygroundState): boolean =>
-  mode === 'page' && lesson === undefined && !course.declined && Object.keys(course.lessons).length === 0 && preferences.seen.length === 0;
+  mode === 'page' &&
+  lesson === undefined &&
+  !course.declined &&
+  Object.keys(course.lessons).length === 0 &&
+  preferences.seen.length === 0;
 
 export function Invitation(): JSX.Element {
   const words = useMessages().lesson;
@@ -15,7 +19,12 @@ export function Invitation(): JSX.Element {
   return (
     <p className="told hint">
       <span>{opening ? words.opening : words.invitation}</span>
-      <button type="button" className="button button-strong" disabled={opening} onClick={() => openLesson()}>
+      <button
+        type="button"
+        className="button button-strong"
+        disabled={opening}
+        onClick={() => openLesson()}
+      >
         {words.begin}
       </button>
       <button type="button" className="text-button" disabled={opening} onClick={declineCourse}>

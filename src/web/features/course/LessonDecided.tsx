@@ -15,10 +15,14 @@ interface Outcome {
 
 function outcomeOf({ members, safety, now }: Frame, about: DecidedQuestion): Outcome | undefined {
   if (about === 'leader') {
-    const [leader] = members.filter(({ life, role }) => life === 'up' && role === 'leader').toSorted((a, b) => b.term - a.term);
+    const [leader] = members
+      .filter(({ life, role }) => life === 'up' && role === 'leader')
+      .toSorted((a, b) => b.term - a.term);
     return leader && { asked: { type: 'leader', member: leader.name, term: leader.term }, at: now };
   }
-  const fallen = safety.flatMap(({ property, violation }) => (violation === undefined ? [] : [{ property, at: violation.at }]));
+  const fallen = safety.flatMap(({ property, violation }) =>
+    violation === undefined ? [] : [{ property, at: violation.at }],
+  );
   const [first] = fallen.toSorted((a, b) => a.at - b.at);
   return first && { asked: { type: 'guarantee', property: first.property }, at: first.at };
 }

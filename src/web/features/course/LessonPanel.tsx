@@ -19,7 +19,9 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-const Turn = lazy(async () => ({ default: (await import('#web/features/takeover/Turn.tsx')).Turn }));
+const Turn = lazy(async () => ({
+  default: (await import('#web/features/takeover/Turn.tsx')).Turn,
+}));
 
 /** The member that the lesson hands over, if it does. */
 function Taken(): JSX.Element | undefined {
@@ -63,7 +65,9 @@ function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefin
               ? words.clickMember
               : words.clickEntry
             : undefined;
-  return text === undefined ? undefined : <p className={phase === 'standing' ? 'lesson-cue lesson-reached' : 'lesson-cue'}>{text}</p>;
+  return text === undefined ? undefined : (
+    <p className={phase === 'standing' ? 'lesson-cue lesson-reached' : 'lesson-cue'}>{text}</p>
+  );
 }
 
 function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
@@ -94,7 +98,8 @@ function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 /** Where it can be read: an address is one that can be followed. */
 function Source({ text }: { readonly text: LessonText }): JSX.Element {
   const { issue } = useMessages().lesson.defects;
-  const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(text['en'] ?? '') ?? [];
+  const [, number] =
+    /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(text['en'] ?? '') ?? [];
   if (number === undefined) return <Sentence text={text} />;
   return (
     <a href={text['en']} target="_blank" rel="noreferrer">
@@ -173,9 +178,14 @@ function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const language = useAppState((state) => state.language);
   const { beat, beats, phase, name } = lesson;
   const isLast = beat + 1 === beats;
-  const list = name === '' || isOfCourse(name) ? 'course' : isDefect(name) ? 'defects' : 'scenarios';
+  const list =
+    name === '' || isOfCourse(name) ? 'course' : isDefect(name) ? 'defects' : 'scenarios';
   const next = useNextLesson(name, isLast);
-  const on = !isLast ? words.next : next === undefined ? words.end : words.nextLesson(sayIn(next.title, language)[1]);
+  const on = !isLast
+    ? words.next
+    : next === undefined
+      ? words.end
+      : words.nextLesson(sayIn(next.title, language)[1]);
   return (
     <footer>
       {isLast && (
@@ -191,7 +201,12 @@ function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
           <span>{words.reveal}</span> <kbd aria-hidden>↵</kbd>
         </button>
       ) : (
-        <button type="button" className="button button-strong lesson-next" disabled={phase !== 'standing' || opening} onClick={nextStep}>
+        <button
+          type="button"
+          className="button button-strong lesson-next"
+          disabled={phase !== 'standing' || opening}
+          onClick={nextStep}
+        >
           <span>{opening ? words.opening : on}</span> <kbd aria-hidden>↵</kbd>
         </button>
       )}
@@ -210,7 +225,8 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
   }, [beat]);
   useEffect(() => {
     // Of a beat that only explains, the heading is new too.
-    if (phase === 'standing' && type !== 'understand') scrollToNew(body.current, body.current?.querySelector('.lesson-new') ?? null);
+    if (phase === 'standing' && type !== 'understand')
+      scrollToNew(body.current, body.current?.querySelector('.lesson-new') ?? null);
   }, [beat, type, phase]);
   return (
     <section className="card lesson sheet" aria-label={words.region} data-phase={phase}>
@@ -230,7 +246,11 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
         <h2>
           <Sentence text={text} />
         </h2>
-        {isPresenting && lesson.answers.length > 0 ? <Poll lesson={lesson} /> : <Answers lesson={lesson} />}
+        {isPresenting && lesson.answers.length > 0 ? (
+          <Poll lesson={lesson} />
+        ) : (
+          <Answers lesson={lesson} />
+        )}
         <Taken />
         <Cue lesson={lesson} />
         {phase === 'doing' && <Help key={beat} lesson={lesson} />}

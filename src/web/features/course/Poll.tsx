@@ -14,7 +14,9 @@ const HANDS_MAX = 999;
 function goOn(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== 'Enter') return;
   const panel = event.currentTarget.closest('.lesson');
-  const fields = [...(panel?.querySelectorAll<HTMLElement>('.lesson-hands input, .lesson-next') ?? [])];
+  const fields = [
+    ...(panel?.querySelectorAll<HTMLElement>('.lesson-hands input, .lesson-next') ?? []),
+  ];
   fields[fields.indexOf(event.currentTarget) + 1]?.focus();
   event.preventDefault();
 }
@@ -47,7 +49,12 @@ export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
                 value={count === 0 ? '' : count}
                 placeholder="0"
                 readOnly={phase !== 'asking'}
-                onChange={(event) => countHands(i, Math.min(HANDS_MAX, Math.max(0, Math.round(Number(event.target.value)) || 0)))}
+                onChange={(event) =>
+                  countHands(
+                    i,
+                    Math.min(HANDS_MAX, Math.max(0, Math.round(Number(event.target.value)) || 0)),
+                  )
+                }
                 onKeyDown={goOn}
               />
             </label>

@@ -16,7 +16,8 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
   const answers = useAppState((state) => state.firstAnswers);
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   const heads = useHeads([...new Set(asked.flatMap(({ again }) => again))]);
-  const of = (right: boolean | undefined): readonly QuizQuestion[] => asked.filter(({ beat }) => answers[beat] === right);
+  const of = (right: boolean | undefined): readonly QuizQuestion[] =>
+    asked.filter(({ beat }) => answers[beat] === right);
   const answered = asked.length - of(undefined).length;
   const groups = [
     { title: words.lookAgain, questions: of(false) },

@@ -105,7 +105,8 @@ export function SheetDialog(): JSX.Element {
       for (const name of names) {
         const sheet = await lessonSheet(name);
         if (!here) return;
-        if (sheet !== undefined) setSheets((before) => [...before.filter((each) => each.name !== name), sheet]);
+        if (sheet !== undefined)
+          setSheets((before) => [...before.filter((each) => each.name !== name), sheet]);
         setDone((before) => before + 1);
       }
     };
@@ -119,7 +120,12 @@ export function SheetDialog(): JSX.Element {
     <Dialog title={words.sheet} isTall>
       <p>{words.sheetAbout}</p>
       <p className="sheet-print">
-        <button type="button" className="button button-strong" disabled={!isReady} onClick={() => window.print()}>
+        <button
+          type="button"
+          className="button button-strong"
+          disabled={!isReady}
+          onClick={() => window.print()}
+        >
           {words.print}
         </button>
         {!isReady && <span role="status">{words.sheetWorking(done, names.length)}</span>}

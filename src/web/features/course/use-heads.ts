@@ -7,7 +7,10 @@ import { useActions } from '#web/shared/hooks/playground-context.ts';
 /** The lesson that follows one, once that is at its end. */
 export function useNextLesson(name: string, isWanted: boolean): LessonSummary | undefined {
   const { lessonAfter } = useActions();
-  const [found, setFound] = useState<{ readonly after: string; readonly head: LessonSummary | undefined }>();
+  const [found, setFound] = useState<{
+    readonly after: string;
+    readonly head: LessonSummary | undefined;
+  }>();
   useEffect(() => {
     let here = true;
     if (isWanted && name !== '')

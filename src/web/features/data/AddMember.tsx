@@ -6,7 +6,8 @@ import { shellWord } from '#protocol/data/byte-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
 
-const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean => submitter instanceof HTMLButtonElement && submitter.value === 'voter';
+const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean =>
+  submitter instanceof HTMLButtonElement && submitter.value === 'voter';
 
 export function AddMember({ voters }: { readonly voters: number }): JSX.Element {
   const { members: words } = useDataMessages();
@@ -14,7 +15,13 @@ export function AddMember({ voters }: { readonly voters: number }): JSX.Element 
   const [name, setName] = useState('');
   const [url, setUrl] = useState('http://');
   const line = (...flags: readonly string[]): string =>
-    etcdctl('member', 'add', shellWord(utf8(name)), ...flags, `--peer-urls=${shellWord(utf8(url))}`);
+    etcdctl(
+      'member',
+      'add',
+      shellWord(utf8(name)),
+      ...flags,
+      `--peer-urls=${shellWord(utf8(url))}`,
+    );
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     run(line(...(isVoter(event.nativeEvent) ? [] : ['--learner'])));

@@ -4,7 +4,9 @@ import { lazy, type JSX } from 'react';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
-const DataViews = lazy(async () => ({ default: (await import('#web/features/data/DataViews.tsx')).DataViews }));
+const DataViews = lazy(async () => ({
+  default: (await import('#web/features/data/DataViews.tsx')).DataViews,
+}));
 
 export function DataTab(): JSX.Element {
   const words = useMessages();

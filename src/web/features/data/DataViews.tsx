@@ -10,7 +10,12 @@ import { RevisionsView } from '#web/features/data/views/RevisionsView.tsx';
 import { StorageView } from '#web/features/data/views/StorageView.tsx';
 import { TxnView } from '#web/features/data/views/TxnView.tsx';
 import { UsersView } from '#web/features/data/views/UsersView.tsx';
-import { useData, useDataMember, useDataMessages, useFlags } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+} from '#web/features/data/parts/use-data.ts';
 import { V2View } from '#web/features/data/views/V2View.tsx';
 import { WatcherCounts } from '#web/features/data/WatcherCounts.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
@@ -29,7 +34,9 @@ function useUsed(): ReadonlySet<DataView> {
   const auth = useData(isAsked ? { type: 'auth', member: member.name } : undefined);
   const v2 = useData(isAsked ? { type: 'v2', member: member.name } : undefined);
   return new Set<DataView>([
-    ...(auth !== undefined && (auth.enabled || auth.users.length > 0 || auth.roles.length > 0) ? (['users'] as const) : []),
+    ...(auth !== undefined && (auth.enabled || auth.users.length > 0 || auth.roles.length > 0)
+      ? (['users'] as const)
+      : []),
     ...(v2?.enabled === true ? (['v2'] as const) : []),
   ]);
 }
@@ -68,12 +75,15 @@ export function DataViews(): JSX.Element {
   const [all, setAll] = useState(false);
   const able = viewsOf(useFlags());
   const view = able.includes(wanted) ? wanted : 'keys';
-  const shown = able.filter((each) => all || !RARE.includes(each) || used.has(each) || each === view);
+  const shown = able.filter(
+    (each) => all || !RARE.includes(each) || used.has(each) || each === view,
+  );
   const buttons = useRef<HTMLElement>(null);
   useEffect(() => {
     // On a phone the buttons are one row that scrolls. A page that has them further down stays at its top.
     const current = buttons.current?.querySelector('[aria-current]');
-    if (view !== 'keys' || buttons.current?.scrollLeft !== 0) current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    if (view !== 'keys' || buttons.current?.scrollLeft !== 0)
+      current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [view]);
   return (
     <>

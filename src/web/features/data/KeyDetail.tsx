@@ -118,7 +118,9 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
           }}
         />
       )}
-      {part === 'history' && <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />}
+      {part === 'history' && (
+        <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />
+      )}
       {part === 'value' && !isLoaded && !isGone && <p className="empty">{words.loading}</p>}
       {part === 'value' && isLoaded && (
         <>

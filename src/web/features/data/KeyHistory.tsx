@@ -5,14 +5,26 @@ import { showBytes } from '#protocol/data/byte-text.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
-import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+  useLines,
+} from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 
 const NO_END = new Uint8Array(0);
 const PAGE = 30;
 
 /** @param modRevision of the key: its history is read again only when this changes */
-export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; readonly modRevision: number }): JSX.Element {
+export function KeyHistory({
+  of: key,
+  modRevision,
+}: {
+  readonly of: Bytes;
+  readonly modRevision: number;
+}): JSX.Element {
   const words = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
@@ -20,7 +32,9 @@ export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; reado
   const cursors = useCursors<number>();
   const before = cursors.current ?? 0;
   const answer = useData(
-    member === undefined ? undefined : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before, limit: PAGE },
+    member === undefined
+      ? undefined
+      : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before, limit: PAGE },
     before === 0 ? modRevision : 0,
   );
   const name = showBytes(key);
@@ -34,11 +48,16 @@ export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; reado
         {answer.changes.map((change) => {
           const isNow = change.modRevision === newest;
           return (
-            <li key={change.modRevision} className={change.tombstone ? 'history-tombstone' : undefined}>
+            <li
+              key={change.modRevision}
+              className={change.tombstone ? 'history-tombstone' : undefined}
+            >
               <div className="history-head">
                 <strong className="mono">{change.modRevision}</strong>
                 <span className="quiet">
-                  {change.tombstone ? words.history.tombstone : words.history.version(change.version)}
+                  {change.tombstone
+                    ? words.history.tombstone
+                    : words.history.version(change.version)}
                   {!change.tombstone && change.version === 1 && ` · ${words.history.created}`}
                   {isNow && ` · ${words.history.newest}`}
                 </span>
@@ -55,13 +74,21 @@ export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; reado
                   </button>
                 )}
               </div>
-              <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
+              <ValueDiff
+                before={change.before}
+                after={change.tombstone ? undefined : change.value}
+              />
             </li>
           );
         })}
       </ol>
-      <Pager cursors={cursors} next={answer.more ? answer.changes.at(-1)?.modRevision : undefined} />
-      {answer.compactRevision > 0 && <p className="data-note quiet">{words.history.compacted(answer.compactRevision)}</p>}
+      <Pager
+        cursors={cursors}
+        next={answer.more ? answer.changes.at(-1)?.modRevision : undefined}
+      />
+      {answer.compactRevision > 0 && (
+        <p className="data-note quiet">{words.history.compacted(answer.compactRevision)}</p>
+      )}
     </>
   );
 }

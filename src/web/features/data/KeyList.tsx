@@ -1,6 +1,13 @@
 /** The keys as a tree or a list of which only the rows in sight are drawn; by keyboard like any tree. */
 
-import { useEffect, useRef, useState, type CSSProperties, type JSX, type KeyboardEvent } from 'react';
+import {
+  useEffect,
+  useRef,
+  useState,
+  type CSSProperties,
+  type JSX,
+  type KeyboardEvent,
+} from 'react';
 import { showLine, textOf } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import type { KeyRow } from '#protocol/data/key-tree.ts';
@@ -47,11 +54,26 @@ const menuKey = (row: KeyRow | undefined, stored: StoredKey | undefined): string
   row?.index === undefined || stored === undefined ? undefined : textOf(stored.key);
 
 /** The start of a key's value, on one line. */
-export function ValuePreview({ stored, revision }: { readonly stored: StoredKey; readonly revision: number }): string {
+export function ValuePreview({
+  stored,
+  revision,
+}: {
+  readonly stored: StoredKey;
+  readonly revision: number;
+}): string {
   return showLine(useValue(stored, revision).value);
 }
 
-function Row({ row, place, stored, revision, active, selected, style, onClick }: RowProps): JSX.Element {
+function Row({
+  row,
+  place,
+  stored,
+  revision,
+  active,
+  selected,
+  style,
+  onClick,
+}: RowProps): JSX.Element {
   const words = useDataMessages();
   const { writes } = useFlags();
   const key = writes ? menuKey(row, stored) : undefined;
@@ -68,7 +90,11 @@ function Row({ row, place, stored, revision, active, selected, style, onClick }:
       aria-setsize={row.siblings}
       aria-expanded={isFolder ? row.open : undefined}
       aria-selected={selected}
-      aria-label={isFolder ? (row.isPartial ? words.keys.partialFolder : words.keys.folder)(row.name, row.count) : undefined}
+      aria-label={
+        isFolder
+          ? (row.isPartial ? words.keys.partialFolder : words.keys.folder)(row.name, row.count)
+          : undefined
+      }
       onClick={onClick}
       {...(key === undefined ? {} : menu)}
     >
@@ -94,7 +120,15 @@ function Row({ row, place, stored, revision, active, selected, style, onClick }:
   );
 }
 
-export function KeyList({ isShort, rows, keys, revision, selected, onSelect, onToggle }: KeyListProps): JSX.Element {
+export function KeyList({
+  isShort,
+  rows,
+  keys,
+  revision,
+  selected,
+  onSelect,
+  onToggle,
+}: KeyListProps): JSX.Element {
   const words = useDataMessages();
   const { writes } = useFlags();
   const { openMenu } = useActions();
@@ -122,7 +156,8 @@ export function KeyList({ isShort, rows, keys, revision, selected, onSelect, onT
     const element = scroller.current;
     if (element === null) return;
     if (next * height < element.scrollTop) element.scrollTop = next * height;
-    else if ((next + 1) * height > element.scrollTop + element.clientHeight) element.scrollTop = (next + 1) * height - element.clientHeight;
+    else if ((next + 1) * height > element.scrollTop + element.clientHeight)
+      element.scrollTop = (next + 1) * height - element.clientHeight;
   };
   const onMenu = (): void => {
     const row = rows[at];
@@ -167,7 +202,9 @@ export function KeyList({ isShort, rows, keys, revision, selected, onSelect, onT
       role="tree"
       aria-label={words.keys.names}
       tabIndex={0}
-      aria-activedescendant={rows[at] === undefined || at < first || at >= last ? undefined : `key-row-${at}`}
+      aria-activedescendant={
+        rows[at] === undefined || at < first || at >= last ? undefined : `key-row-${at}`
+      }
       onKeyDown={onKeyDown}
       onScroll={(event) => {
         const top = event.currentTarget.scrollTop;

@@ -14,15 +14,23 @@ import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
 
 const SKIPS_MAX = 3;
 
-export const countText = ({ count, countedAt }: KeyPage, { cursors }: KeyPages, { keys }: DataMessages): string =>
-  cursors.current === undefined ? keys.count(count, countedAt) : keys.countFromHere(count, countedAt);
+export const countText = (
+  { count, countedAt }: KeyPage,
+  { cursors }: KeyPages,
+  { keys }: DataMessages,
+): string =>
+  cursors.current === undefined
+    ? keys.count(count, countedAt)
+    : keys.countFromHere(count, countedAt);
 
 export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
   const words = useDataMessages();
   const { page, range, cursors, recount } = pages;
   const last = page?.keys.at(-1)?.key;
   // The folders that continue on the next page and end before the range does.
-  const skippable = (page?.next === undefined || last === undefined ? [] : foldersOf(page.next)).filter(
+  const skippable = (
+    page?.next === undefined || last === undefined ? [] : foldersOf(page.next)
+  ).filter(
     (folder) =>
       last !== undefined &&
       compareBytes(folder, last) <= 0 &&
@@ -55,19 +63,34 @@ export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
 export function Permissions({ page }: { readonly page: KeyPage | undefined }): JSX.Element | null {
   const words = useDataMessages();
   if (page?.readable === undefined)
-    return page?.error?.includes('permission denied') === true ? <p className="data-note">{words.keys.enterPrefix}</p> : null;
+    return page?.error?.includes('permission denied') === true ? (
+      <p className="data-note">{words.keys.enterPrefix}</p>
+    ) : null;
   const ranges = new Set(page.readable.map(({ key, rangeEnd }) => rangeText(key, rangeEnd, words)));
-  return <p className="data-note key-permissions">{ranges.size === 0 ? words.keys.noneReadable : words.keys.readable([...ranges])}</p>;
+  return (
+    <p className="data-note key-permissions">
+      {ranges.size === 0 ? words.keys.noneReadable : words.keys.readable([...ranges])}
+    </p>
+  );
 }
 
-export function ScanControls({ scanner, text }: { readonly scanner: Scanner; readonly text: string }): JSX.Element {
+export function ScanControls({
+  scanner,
+  text,
+}: {
+  readonly scanner: Scanner;
+  readonly text: string;
+}): JSX.Element {
   const { keys } = useDataMessages();
   const { scan, isRunning, resume, pause } = scanner;
-  const idle = scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;
+  const idle =
+    scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;
   return (
     <div className="data-note">
       <p role="status">
-        {scan === undefined ? keys.byPrefix : keys.scanned(scan.matches.length, scan.scanned, scan.scanned + scan.remaining)}
+        {scan === undefined
+          ? keys.byPrefix
+          : keys.scanned(scan.matches.length, scan.scanned, scan.scanned + scan.remaining)}
       </p>
       {scan?.error !== undefined && <p className="data-error">{scan.error}</p>}
       <button type="button" className="link-button" onClick={isRunning ? pause : resume}>

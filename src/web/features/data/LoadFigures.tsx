@@ -12,7 +12,8 @@ import { TableHead } from '#web/shared/components/TableHead.tsx';
 const SLOTS = [20, 40, 80, 120] as const;
 const CHART_PX = 70;
 
-const msText = (micros: number): string => (micros >= 100_000 ? String(Math.round(micros / 1000)) : (micros / 1000).toFixed(1));
+const msText = (micros: number): string =>
+  micros >= 100_000 ? String(Math.round(micros / 1000)) : (micros / 1000).toFixed(1);
 
 /** Throughput, latency and what is in flight, as they go by. */
 export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
@@ -24,7 +25,10 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
   // The newest stretch is not over: its figures would always fall.
   const whole = traffic.state === 'running' ? traffic.buckets.slice(0, -1) : traffic.buckets;
   const last: TrafficBucket | undefined = whole.at(-1);
-  const rates = stackChart({ ...room, values: whole.map((b) => [b.ok * perSecond, b.failed * perSecond, b.unknown * perSecond]) });
+  const rates = stackChart({
+    ...room,
+    values: whole.map((b) => [b.ok * perSecond, b.failed * perSecond, b.unknown * perSecond]),
+  });
   const latencies = lineChart({ ...room, values: whole.map((b) => [b.p50, b.p95, b.p99]) });
   const flights = lineChart({ ...room, values: whole.map((b) => [b.inFlight]) });
   const rate = words.load.perSecond(String(Math.round((last?.ok ?? 0) * perSecond)));
@@ -34,7 +38,8 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
         <figcaption>
           {words.load.throughput} <strong className="mono">{rate}</strong>
           <span className="chart-key">
-            <i className="series-ok" /> {words.load.ok} <i className="series-failed" /> {words.load.failed} <i className="series-unknown" />{' '}
+            <i className="series-ok" /> {words.load.ok} <i className="series-failed" />{' '}
+            {words.load.failed} <i className="series-unknown" />{' '}
             <span key="unknown" title={words.load.unknownExplained}>
               {words.load.unknown}
             </span>
@@ -44,24 +49,34 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
           chart={rates}
           classes={['ok', 'failed', 'unknown']}
           top={words.load.perSecond(String(rates.max))}
-          label={words.load.chartLabel(words.load.throughput, rate, words.load.perSecond(String(rates.max)))}
+          label={words.load.chartLabel(
+            words.load.throughput,
+            rate,
+            words.load.perSecond(String(rates.max)),
+          )}
         />
       </figure>
       <figure>
         <figcaption>
           {words.load.latency}{' '}
           <strong className="mono">
-            {msText(last?.p50 ?? 0)} / {msText(last?.p95 ?? 0)} / {words.load.ms(msText(last?.p99 ?? 0))}
+            {msText(last?.p50 ?? 0)} / {msText(last?.p95 ?? 0)} /{' '}
+            {words.load.ms(msText(last?.p99 ?? 0))}
           </strong>
           <span className="chart-key">
-            <i className="series-p50" /> p50 <i className="series-p95" /> p95 <i className="series-p99" /> p99
+            <i className="series-p50" /> p50 <i className="series-p95" /> p95{' '}
+            <i className="series-p99" /> p99
           </span>
         </figcaption>
         <LinesDrawing
           chart={latencies}
           classes={['p50', 'p95', 'p99']}
           top={words.load.ms(msText(latencies.max))}
-          label={words.load.chartLabel(words.load.latency, words.load.ms(msText(last?.p95 ?? 0)), words.load.ms(msText(latencies.max)))}
+          label={words.load.chartLabel(
+            words.load.latency,
+            words.load.ms(msText(last?.p95 ?? 0)),
+            words.load.ms(msText(latencies.max)),
+          )}
         />
       </figure>
       <figure>
@@ -72,7 +87,11 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
           chart={flights}
           classes={['flights']}
           top={String(flights.max)}
-          label={words.load.chartLabel(words.load.inFlight, String(traffic.total.inFlight), String(flights.max))}
+          label={words.load.chartLabel(
+            words.load.inFlight,
+            String(traffic.total.inFlight),
+            String(flights.max),
+          )}
         />
       </figure>
     </div>
@@ -97,18 +116,21 @@ export function LoadTotals({ traffic }: { readonly traffic: TrafficAnswer }): JS
           ]}
         />
         <tbody>
-          {[...traffic.kinds, { kind: words.load.total, ...total }].map(({ kind, ok, failed, unknown }) => (
-            <tr key={kind}>
-              <th scope="row">{kind}</th>
-              <td className="mono">{ok}</td>
-              <td className="mono">{failed}</td>
-              <td className="mono">{unknown}</td>
-            </tr>
-          ))}
+          {[...traffic.kinds, { kind: words.load.total, ...total }].map(
+            ({ kind, ok, failed, unknown }) => (
+              <tr key={kind}>
+                <th scope="row">{kind}</th>
+                <td className="mono">{ok}</td>
+                <td className="mono">{failed}</td>
+                <td className="mono">{unknown}</td>
+              </tr>
+            ),
+          )}
         </tbody>
       </table>
       <p className="quiet mono">
-        p50 {words.load.ms(msText(total.p50))} · p95 {words.load.ms(msText(total.p95))} · p99 {words.load.ms(msText(total.p99))}
+        p50 {words.load.ms(msText(total.p50))} · p95 {words.load.ms(msText(total.p95))} · p99{' '}
+        {words.load.ms(msText(total.p99))}
       </p>
       {traffic.skipped > 0 && <p className="quiet">{words.load.skipped(traffic.skipped)}</p>}
     </>

@@ -20,8 +20,22 @@ export interface LoadSettings {
 
 /** Ready-made ones. */
 export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSettings>> = {
-  gentle: { clients: '2', rate: '10', mix: 'put:50,get:50', keys: '20', size: '16', through: EVERYBODY },
-  mixed: { clients: '4', rate: '100', mix: 'put:40,get:40,txn:10,list:5,del:5', keys: '100', size: '64', through: EVERYBODY },
+  gentle: {
+    clients: '2',
+    rate: '10',
+    mix: 'put:50,get:50',
+    keys: '20',
+    size: '16',
+    through: EVERYBODY,
+  },
+  mixed: {
+    clients: '4',
+    rate: '100',
+    mix: 'put:40,get:40,txn:10,list:5,del:5',
+    keys: '100',
+    size: '64',
+    through: EVERYBODY,
+  },
   heavy: { clients: '16', rate: '1000', mix: 'put', keys: '1000', size: '128', through: EVERYBODY },
 };
 
@@ -99,7 +113,10 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
         <ChoiceField
           label={words.load.through}
           value={settings.through}
-          choices={[[EVERYBODY, words.load.everybody] as const, ...members.map(({ name }) => [name, name] as const)]}
+          choices={[
+            [EVERYBODY, words.load.everybody] as const,
+            ...members.map(({ name }) => [name, name] as const),
+          ]}
           onChange={(through) => {
             onChange({ through });
           }}

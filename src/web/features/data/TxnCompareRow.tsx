@@ -13,7 +13,12 @@ interface TxnCompareRowProps {
 }
 
 /** What a comparison looks at, how, and with what. @param number from 1 on */
-export function TxnCompareRow({ compare, number, onChange, onRemove }: TxnCompareRowProps): JSX.Element {
+export function TxnCompareRow({
+  compare,
+  number,
+  onChange,
+  onRemove,
+}: TxnCompareRowProps): JSX.Element {
   const words = useDataMessages();
   return (
     <li className="txn-row">
@@ -32,7 +37,11 @@ export function TxnCompareRow({ compare, number, onChange, onRemove }: TxnCompar
           onChange({ ...compare, key });
         }}
       />
-      <CheckField label={words.txn.prefix} checked={compare.prefix === true} onChange={(prefix) => onChange({ ...compare, prefix })} />
+      <CheckField
+        label={words.txn.prefix}
+        checked={compare.prefix === true}
+        onChange={(prefix) => onChange({ ...compare, prefix })}
+      />
       <ChoiceField
         label={words.txn.relation}
         value={compare.relation}
@@ -48,7 +57,12 @@ export function TxnCompareRow({ compare, number, onChange, onRemove }: TxnCompar
           onChange({ ...compare, operand });
         }}
       />
-      <button type="button" className="icon-button" aria-label={words.txn.removeCompare(number)} onClick={onRemove}>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={words.txn.removeCompare(number)}
+        onClick={onRemove}
+      >
         ×
       </button>
     </li>

@@ -24,7 +24,8 @@ interface OpRowProps {
 
 function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): JSX.Element {
   const words = useDataMessages();
-  const kinds = depth < DEPTH_MAX ? (['put', 'get', 'del', 'txn'] as const) : (['put', 'get', 'del'] as const);
+  const kinds =
+    depth < DEPTH_MAX ? (['put', 'get', 'del', 'txn'] as const) : (['put', 'get', 'del'] as const);
   return (
     <li className="txn-row">
       <ChoiceField<TxnOp['type']>
@@ -36,7 +37,12 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
         }}
       />
       {op.type !== 'txn' && <SimpleFields op={op} onChange={onChange} />}
-      <button type="button" className="icon-button" aria-label={words.txn.removeOp(branch, number)} onClick={onRemove}>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={words.txn.removeOp(branch, number)}
+        onClick={onRemove}
+      >
         ×
       </button>
       {op.type === 'txn' && (
@@ -142,7 +148,13 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
             type="button"
             className="link-button"
             onClick={() => {
-              onChange({ ...txn, compares: [...txn.compares, { target: 'value', key: '', relation: '=', operand: '' }] });
+              onChange({
+                ...txn,
+                compares: [
+                  ...txn.compares,
+                  { target: 'value', key: '', relation: '=', operand: '' },
+                ],
+              });
             }}
           >
             + {words.txn.addCompare}

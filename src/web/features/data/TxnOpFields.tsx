@@ -17,7 +17,13 @@ export function asKind(op: TxnOp, type: TxnOp['type']): TxnOp {
 }
 
 /** The key of an operation, and its value or whether it is a prefix. */
-export function SimpleFields({ op, onChange }: { readonly op: SimpleOp; readonly onChange: (op: SimpleOp) => void }): JSX.Element {
+export function SimpleFields({
+  op,
+  onChange,
+}: {
+  readonly op: SimpleOp;
+  readonly onChange: (op: SimpleOp) => void;
+}): JSX.Element {
   const words = useDataMessages();
   return (
     <>
@@ -37,7 +43,11 @@ export function SimpleFields({ op, onChange }: { readonly op: SimpleOp; readonly
           }}
         />
       ) : (
-        <CheckField label={words.txn.prefix} checked={op.prefix} onChange={(prefix) => onChange({ ...op, prefix })} />
+        <CheckField
+          label={words.txn.prefix}
+          checked={op.prefix}
+          onChange={(prefix) => onChange({ ...op, prefix })}
+        />
       )}
     </>
   );

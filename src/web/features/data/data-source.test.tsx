@@ -30,7 +30,10 @@ function render(flags: DataFlags, element: React.JSX.Element): string {
     openTab: () => undefined,
   });
   const source = { flags, ask: async () => Promise.reject(new Error('nobody answers')) };
-  const context = { playground: { ...playground, source }, ticker: { subscribe: () => () => undefined, now: () => 0, still: () => true } };
+  const context = {
+    playground: { ...playground, source },
+    ticker: { subscribe: () => () => undefined, now: () => 0, still: () => true },
+  };
   return renderToStaticMarkup(<PlaygroundContext value={context}>{element}</PlaygroundContext>);
 }
 

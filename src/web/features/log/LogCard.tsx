@@ -16,9 +16,20 @@ import {
   type UIEvent,
 } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
-import { FALLEN_MAX, fallenCells, type FallenCell } from '#web/features/log/drawing/fallen-cells.ts';
+import {
+  FALLEN_MAX,
+  fallenCells,
+  type FallenCell,
+} from '#web/features/log/drawing/fallen-cells.ts';
 import { LogDrawing, type EntryPlace } from '#web/features/log/drawing/LogDrawing.tsx';
-import { LOG, logRange, logScene, logWindow, logX, type LogScene } from '#web/features/log/drawing/log-scene.ts';
+import {
+  LOG,
+  logRange,
+  logScene,
+  logWindow,
+  logX,
+  type LogScene,
+} from '#web/features/log/drawing/log-scene.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
 import { isMenuKey } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -36,7 +47,10 @@ const STEP = 4 * (LOG.cell + LOG.gap);
  * The cells that fell away since the scene before, until each is out of sight.
  * @param looking an instant of the past is shown: what is not there yet did not fall
  */
-function useFallen(scene: LogScene, looking: boolean): readonly [readonly FallenCell[], (key: string) => void] {
+function useFallen(
+  scene: LogScene,
+  looking: boolean,
+): readonly [readonly FallenCell[], (key: string) => void] {
   const [seen, setSeen] = useState({ scene, looking });
   const [fallen, setFallen] = useState<readonly FallenCell[]>([]);
   if (scene !== seen.scene) {
@@ -44,7 +58,12 @@ function useFallen(scene: LogScene, looking: boolean): readonly [readonly Fallen
     const same = scene.columns[0]?.index === seen.scene.columns[0]?.index;
     const fresh = looking || seen.looking || !same ? [] : fallenCells(seen.scene, scene);
     if (fresh.length > 0)
-      setFallen([...fallen.filter((each) => !fresh.some((other) => other.key === each.key)), ...fresh].slice(-FALLEN_MAX));
+      setFallen(
+        [
+          ...fallen.filter((each) => !fresh.some((other) => other.key === each.key)),
+          ...fresh,
+        ].slice(-FALLEN_MAX),
+      );
   }
   const forget = useCallback((key: string): void => {
     setFallen((all) => all.filter((each) => each.key !== key));
@@ -54,21 +73,33 @@ function useFallen(scene: LogScene, looking: boolean): readonly [readonly Fallen
 
 /** The entry that an element of the drawing stands for. */
 function entryOf(target: EventTarget | null): EntryPlace | undefined {
-  const text = target instanceof Element ? target.closest('[data-entry]')?.getAttribute('data-entry') : undefined;
+  const text =
+    target instanceof Element
+      ? target.closest('[data-entry]')?.getAttribute('data-entry')
+      : undefined;
   const [member, index, term] = text?.split(' ') ?? [];
   return member === undefined ? undefined : { member, index: Number(index), term: Number(term) };
 }
 
 /** The entry beside one, in a direction; without one, the newest of the first member that has any. */
-function neighbour(scene: LogScene, from: EntryPlace | undefined, key: string): EntryPlace | undefined {
+function neighbour(
+  scene: LogScene,
+  from: EntryPlace | undefined,
+  key: string,
+): EntryPlace | undefined {
   const rows = scene.rows.filter((row) => row.cells.length > 0);
   const at = rows.findIndex((row) => row.member.name === from?.member);
   const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
   const row = rows[Math.max(0, Math.min(rows.length - 1, at + step))];
   if (row === undefined) return undefined;
-  const index = from === undefined ? Infinity : from.index + (key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0);
+  const index =
+    from === undefined
+      ? Infinity
+      : from.index + (key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0);
   const cell = row.cells.find((each) => each.cell.index === index)?.cell ?? row.cells.at(-1)?.cell;
-  return cell === undefined ? undefined : { member: row.member.name, index: cell.index, term: cell.term };
+  return cell === undefined
+    ? undefined
+    : { member: row.member.name, index: cell.index, term: cell.term };
 }
 
 /** Where the matrix is scrolled to, in steps, and how wide it is seen. */
@@ -91,10 +122,15 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
   const whole = useMemo(() => logRange(members, seen.width), [members, seen.width]);
   const range = useMemo(() => logWindow(whole, seen.left, seen.width + STEP, 1), [whole, seen]);
   const older = useOlderCells(members, range);
-  const scene = useMemo(() => logScene(members, leader, range, older, seen.width), [members, leader, range, older, seen.width]);
+  const scene = useMemo(
+    () => logScene(members, leader, range, older, seen.width),
+    [members, leader, range, older, seen.width],
+  );
   const looking = useAppState((state) => state.frame?.looking ?? false);
   const [fallen, forget] = useFallen(scene, looking);
-  const chosen = useAppState((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
+  const chosen = useAppState((state) =>
+    state.selected?.type === 'entry' ? state.selected : undefined,
+  );
   const lit = useAppState((state) => state.related.entries);
   const scroller = useRef<HTMLDivElement>(null);
   const following = useRef(true);
@@ -130,11 +166,13 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
     const x = logX(index, whole);
     const { cell } = whole;
     if (x < element.scrollLeft) element.scrollLeft = x - cell;
-    else if (x + cell > element.scrollLeft + element.clientWidth) element.scrollLeft = x + 2 * cell - element.clientWidth;
+    else if (x + cell > element.scrollLeft + element.clientWidth)
+      element.scrollLeft = x + 2 * cell - element.clientWidth;
   };
   const onScroll = (event: UIEvent<HTMLDivElement>): void => {
     const element = event.currentTarget;
-    if (element.clientWidth === settled.current) following.current = element.scrollLeft + element.clientWidth >= element.scrollWidth - 8;
+    if (element.clientWidth === settled.current)
+      following.current = element.scrollLeft + element.clientWidth >= element.scrollWidth - 8;
     read(element);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
@@ -209,7 +247,10 @@ const PartDrawing = memo(function PartDrawing({
   left,
   width,
   ...rest
-}: Omit<Parameters<typeof LogDrawing>[0], 'part'> & { readonly left: number; readonly width: number }): JSX.Element {
+}: Omit<Parameters<typeof LogDrawing>[0], 'part'> & {
+  readonly left: number;
+  readonly width: number;
+}): JSX.Element {
   const part = useMemo(() => ({ left, width }), [left, width]);
   return <Drawing {...rest} part={part} />;
 });
@@ -217,11 +258,17 @@ const PartDrawing = memo(function PartDrawing({
 export function LogCard(): JSX.Element {
   const words = useMessages();
   const members = useSlowed(useLater(useAppState((state) => state.frame?.members) ?? NO_MEMBERS));
-  const leader = useAppState((state) => (state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined));
+  const leader = useAppState((state) =>
+    state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
+  );
   const { first, last } = logRange(members);
   const height = useAppState((state) => state.preferences.sizes.log);
   return (
-    <section className="card log-card" aria-label={words.log.title} style={height > 0 ? { height, maxHeight: 'none' } : {}}>
+    <section
+      className="card log-card"
+      aria-label={words.log.title}
+      style={height > 0 ? { height, maxHeight: 'none' } : {}}
+    >
       <header className="one-row">
         <h2>{words.log.title}</h2>
         <p className="quiet">
@@ -237,7 +284,11 @@ export function LogCard(): JSX.Element {
       <div className="log-body">
         <ul className="log-names" style={{ paddingTop: LOG.header }} aria-hidden>
           {members.map(({ name }) => (
-            <li key={name} style={{ height: LOG.row, marginBottom: LOG.rowGap }} className={name === leader ? 'leads' : ''}>
+            <li
+              key={name}
+              style={{ height: LOG.row, marginBottom: LOG.rowGap }}
+              className={name === leader ? 'leads' : ''}
+            >
               {name}
             </li>
           ))}

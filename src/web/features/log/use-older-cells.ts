@@ -15,13 +15,21 @@ type CellsByMember = ReadonlyMap<string, readonly LogCell[]>;
 
 /** What decides whether known cells are still true: another instant, another run, entries replaced below the newest. */
 const epochOf = (members: readonly MemberView[]): string =>
-  members.map(({ name, incarnation, log, lastTerm }) => `${name}/${incarnation}/${log.compactedTo}/${lastTerm}`).join(' ');
+  members
+    .map(
+      ({ name, incarnation, log, lastTerm }) =>
+        `${name}/${incarnation}/${log.compactedTo}/${lastTerm}`,
+    )
+    .join(' ');
 
 /** Whether the frame's own cells cover what is seen. */
 function isCovered(members: readonly MemberView[], { first }: LogRange): boolean {
   return members.every(({ log }) => {
     const fresh = log.cells[0]?.index ?? Infinity;
-    return fresh <= Math.max(first, Math.max(log.compactedTo, log.bootstrapTo) + 1) || log.cells.length === 0;
+    return (
+      fresh <= Math.max(first, Math.max(log.compactedTo, log.bootstrapTo) + 1) ||
+      log.cells.length === 0
+    );
   });
 }
 
@@ -43,17 +51,29 @@ export function useOlderCells(members: readonly MemberView[], seen: LogRange): C
   const [setQuestion] = useState(() =>
     newestQuestion<Question>({
       ask: async ({ epoch, seen: { first, last } }) => {
-        const { members: found, from, to } = await logWindow({ from: Math.max(1, first - AROUND), to: last + AROUND });
-        setKnown({ epoch, from, to, cells: new Map(found.map(({ name, cells }) => [name, cells])) });
+        const {
+          members: found,
+          from,
+          to,
+        } = await logWindow({ from: Math.max(1, first - AROUND), to: last + AROUND });
+        setKnown({
+          epoch,
+          from,
+          to,
+          cells: new Map(found.map(({ name, cells }) => [name, cells])),
+        });
       },
-      isSame: (a, b) => a.epoch === b.epoch && a.seen.first === b.seen.first && a.seen.last === b.seen.last,
+      isSame: (a, b) =>
+        a.epoch === b.epoch && a.seen.first === b.seen.first && a.seen.last === b.seen.last,
       restMillis: ASK_MILLIS,
     }),
   );
   const epoch = `${generation}/${looking}/${epochOf(members)}`;
   const needed = !isCovered(members, seen);
-  const reaches = (to: number): boolean => to >= seen.last || members.every(({ log }) => (log.cells[0]?.index ?? Infinity) <= to + 1);
-  const has = known !== undefined && known.epoch === epoch && known.from <= seen.first && reaches(known.to);
+  const reaches = (to: number): boolean =>
+    to >= seen.last || members.every(({ log }) => (log.cells[0]?.index ?? Infinity) <= to + 1);
+  const has =
+    known !== undefined && known.epoch === epoch && known.from <= seen.first && reaches(known.to);
   useEffect(() => {
     setQuestion(needed && !has ? { epoch, seen } : undefined);
   }, [setQuestion, needed, has, epoch, seen]);

@@ -11,7 +11,8 @@ const FOLLOWED = 6;
 /** Wall time between two pictures of a log that grows faster, ms. */
 const PAUSE = 200;
 
-const newest = (members: readonly MemberView[]): number => Math.max(0, ...members.map((member) => member.lastIndex));
+const newest = (members: readonly MemberView[]): number =>
+  Math.max(0, ...members.map((member) => member.lastIndex));
 
 /**
  * The members as the log shows them: at once while it can be followed, else a few times a second. The last state is

@@ -18,14 +18,21 @@ const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as con
 /** Room of the tools at the top of the stage, px. */
 const TOOLS_HEIGHT = 50;
 
-function placeOf(shape: MemberShape, scene: ClusterViewScene): { readonly left: number; readonly top: number } {
+function placeOf(
+  shape: MemberShape,
+  scene: ClusterViewScene,
+): { readonly left: number; readonly top: number } {
   const { place, radius } = shape;
   const right = place.x + radius + CARD.gap;
-  const left = right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
+  const left =
+    right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
   return {
     left: Math.max(8, left),
     // Below the tools of the stage, which it would lie over.
-    top: Math.min(Math.max(TOOLS_HEIGHT, place.y - CARD.height / 2), Math.max(8, scene.ring.height - CARD.height - 8)),
+    top: Math.min(
+      Math.max(TOOLS_HEIGHT, place.y - CARD.height / 2),
+      Math.max(8, scene.ring.height - CARD.height - 8),
+    ),
   };
 }
 
@@ -59,7 +66,13 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
   );
 }
 
-export function MemberCard({ shape, scene }: { readonly shape: MemberShape; readonly scene: ClusterViewScene }): JSX.Element {
+export function MemberCard({
+  shape,
+  scene,
+}: {
+  readonly shape: MemberShape;
+  readonly scene: ClusterViewScene;
+}): JSX.Element {
   const words = useMessages();
   const { select, prefer, openMenu, takeOver } = useActions();
   const { member } = shape;

@@ -11,7 +11,13 @@ import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
-function Section({ title, children }: { readonly title: string; readonly children: () => ReactNode }): JSX.Element {
+function Section({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: () => ReactNode;
+}): JSX.Element {
   const [open, setOpen] = useState(false);
   return (
     <details
@@ -98,7 +104,9 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
   const { explainer, select, seek } = useActions();
   const [level, setLevel] = useState<LogLevelName>('info');
   const [text, setText] = useState('');
-  const lines = useAnswer(`log/${name}/${level}/${text}`, () => explainer.memberLog({ member: name, level, text }));
+  const lines = useAnswer(`log/${name}/${level}/${text}`, () =>
+    explainer.memberLog({ member: name, level, text }),
+  );
   return (
     <div className="log-console">
       <div className="feed-filter" role="search" aria-label={words.log}>
@@ -170,7 +178,9 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
   const lines = text.split('\n');
   const first = FIRST_METRICS.flatMap((metric) => {
     const line = lines.find((each) => each.startsWith(`${metric} `));
-    return line === undefined ? [] : [[metric.replace(/^etcd_/, ''), line.slice(metric.length + 1)] as const];
+    return line === undefined
+      ? []
+      : [[metric.replace(/^etcd_/, ''), line.slice(metric.length + 1)] as const];
   });
   return (
     <>

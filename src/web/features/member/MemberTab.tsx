@@ -13,12 +13,24 @@ import { memberStatus } from '#web/features/member/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
-function Timer({ timer, words }: { readonly timer: NonNullable<MemberView['timer']>; readonly words: LocaleMessages }): JSX.Element {
+function Timer({
+  timer,
+  words,
+}: {
+  readonly timer: NonNullable<MemberView['timer']>;
+  readonly words: LocaleMessages;
+}): JSX.Element {
   const now = useNow(true);
   return <>{words.member.timerText(timer.firesAt - now, timer.ticks)}</>;
 }
 
-function MemberFacts({ member, words }: { readonly member: MemberView; readonly words: LocaleMessages }): JSX.Element {
+function MemberFacts({
+  member,
+  words,
+}: {
+  readonly member: MemberView;
+  readonly words: LocaleMessages;
+}): JSX.Element {
   const none = words.member.none;
   const hostUrl = useActions().hostUrlOf(member.number);
   const isServed = hostUrl !== undefined && member.clientUrl.startsWith('http://');
@@ -50,11 +62,25 @@ function MemberFacts({ member, words }: { readonly member: MemberView; readonly 
   );
 }
 
-function Progress({ member, words }: { readonly member: MemberView; readonly words: LocaleMessages }): JSX.Element {
+function Progress({
+  member,
+  words,
+}: {
+  readonly member: MemberView;
+  readonly words: LocaleMessages;
+}): JSX.Element {
   return (
     <table className="table">
       <caption>{words.member.progress}</caption>
-      <TableHead columns={[words.member.peerName, words.member.state, words.member.match, words.member.next, words.member.inflight]} />
+      <TableHead
+        columns={[
+          words.member.peerName,
+          words.member.state,
+          words.member.match,
+          words.member.next,
+          words.member.inflight,
+        ]}
+      />
       <tbody>
         {member.progress.map((peer) => (
           <tr key={peer.name}>
@@ -105,7 +131,9 @@ export function MemberChoice({
 export function MemberTab(): JSX.Element {
   const words = useMessages();
   const { select } = useActions();
-  const member = useAppState((state) => state.frame?.members.find((each) => each.name === selectedMember(state.selected)));
+  const member = useAppState((state) =>
+    state.frame?.members.find((each) => each.name === selectedMember(state.selected)),
+  );
   return (
     <div className="scroll">
       <MemberChoice
@@ -119,7 +147,9 @@ export function MemberTab(): JSX.Element {
       ) : (
         <>
           <h2 className="member-heading">
-            <span className={`chip chip-large ${termClass(member.life === 'up' || member.life === 'frozen' ? member.term : 0)}`}>
+            <span
+              className={`chip chip-large ${termClass(member.life === 'up' || member.life === 'frozen' ? member.term : 0)}`}
+            >
               {member.term}
             </span>
             {member.name}
@@ -138,7 +168,9 @@ export function MemberTab(): JSX.Element {
           {member.votes.length > 0 && (
             <p className="votes-line">
               <strong>{words.member.votes}</strong>{' '}
-              {member.votes.map((vote) => `${vote.name}: ${words.member.voteStates[vote.vote]}`).join(' · ')}
+              {member.votes
+                .map((vote) => `${vote.name}: ${words.member.voteStates[vote.vote]}`)
+                .join(' · ')}
             </p>
           )}
           {member.progress.length > 0 && <Progress member={member} words={words} />}

@@ -17,7 +17,9 @@ export function memberLines(member: MemberView, words: LocaleMessages): readonly
 }
 
 const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
-  minMicros === maxMicros ? durationText(minMicros) : `${durationText(minMicros)}–${durationText(maxMicros)}`;
+  minMicros === maxMicros
+    ? durationText(minMicros)
+    : `${durationText(minMicros)}–${durationText(maxMicros)}`;
 
 /** What is broken about it on purpose: `disk 20 ms · clock ×2`; empty if nothing is. */
 export function faultText({ inForce }: MemberView, words: LocaleMessages): string {
@@ -33,7 +35,11 @@ export function faultText({ inForce }: MemberView, words: LocaleMessages): strin
     ...(corrupt ? [faultOf.corrupt] : []),
     ...(clock === undefined
       ? []
-      : [clock.rate === 1 ? `${faultOf.clock} ${durationText(clock.offsetMicros)}` : `${faultOf.clock} ×${clock.rate}`]),
+      : [
+          clock.rate === 1
+            ? `${faultOf.clock} ${durationText(clock.offsetMicros)}`
+            : `${faultOf.clock} ×${clock.rate}`,
+        ]),
     ...(armed === undefined ? [] : [faultOf.armed(armed.point)]),
   ].join(' · ');
 }
@@ -42,7 +48,8 @@ export function faultText({ inForce }: MemberView, words: LocaleMessages): strin
 export function memberLabel(member: MemberView, words: LocaleMessages): string {
   const faults = faultText(member, words);
   const rest = faults === '' ? '' : `, ${faults}`;
-  if (member.life === 'dead' || member.life === 'crashed') return words.stage.down(member.name, memberStatus(member, words)) + rest;
+  if (member.life === 'dead' || member.life === 'crashed')
+    return words.stage.down(member.name, memberStatus(member, words)) + rest;
   const role = memberStatus({ ...member, life: 'up' }, words);
   return words.stage.member(member.name, role, member.term, words.lives[member.life]) + rest;
 }

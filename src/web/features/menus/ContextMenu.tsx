@@ -3,7 +3,12 @@
 import { useEffect, useLayoutEffect, useRef, useState, type JSX } from 'react';
 import type { MenuState } from '#web/store/state.ts';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
-import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  usePage,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
@@ -85,7 +90,8 @@ function useFocusBack(): void {
     () => () => {
       const element = before.current;
       const isFree = document.activeElement === document.body || document.activeElement === null;
-      if (isFree && (element instanceof HTMLElement || element instanceof SVGElement)) element.focus();
+      if (isFree && (element instanceof HTMLElement || element instanceof SVGElement))
+        element.focus();
     },
     [],
   );
@@ -129,16 +135,32 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
     else if (focused !== undefined && 'menu' in focused) choose(focused);
   };
   return (
-    <section ref={ref} className="context-menu" style={place} aria-label={`${words.controls.actions}: ${content.title}`}>
+    <section
+      ref={ref}
+      className="context-menu"
+      style={place}
+      aria-label={`${words.controls.actions}: ${content.title}`}
+    >
       <header>
         {content.parent !== undefined && (
-          <button type="button" className="icon-button" aria-label={words.controls.back} onClick={back}>
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={words.controls.back}
+            onClick={back}
+          >
             ‹
           </button>
         )}
         <strong>{content.title}</strong>
       </header>
-      <MenuList label={content.title} menu={ref} of={menu} onClose={closeMenu} onSideways={sideways}>
+      <MenuList
+        label={content.title}
+        menu={ref}
+        of={menu}
+        onClose={closeMenu}
+        onSideways={sideways}
+      >
         <Entries content={content} onFocus={setFocused} onChoose={choose} />
       </MenuList>
       <LineOf entry={focused} />

@@ -54,7 +54,12 @@ export function Palette(): JSX.Element {
     list.current?.children[next]?.scrollIntoView({ block: 'nearest' });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const moves: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, PageDown: at + 8, PageUp: at - 8 };
+    const moves: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      PageDown: at + 8,
+      PageUp: at - 8,
+    };
     const to = moves[event.key];
     if (to !== undefined) move(to);
     else if (event.key === 'Enter' && chosen !== undefined) run(chosen);
@@ -84,7 +89,13 @@ export function Palette(): JSX.Element {
         onKeyDown={onKeyDown}
       />
       {found.length === 0 && <p className="empty">{words.controls.palette.none}</p>}
-      <ul ref={list} id="palette-list" className="palette-list" role="listbox" aria-label={words.controls.palette.results}>
+      <ul
+        ref={list}
+        id="palette-list"
+        className="palette-list"
+        role="listbox"
+        aria-label={words.controls.palette.results}
+      >
         {found.map((item, index) => (
           <li
             key={item.id}

@@ -4,7 +4,13 @@ import type { Frame } from '#protocol/frame.ts';
 import { PRESETS, presetLines } from '#web/store/presets.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
-import { command, more, say, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import {
+  command,
+  more,
+  say,
+  type MenuEntry,
+  type MenuGroups,
+} from '#web/shared/menu/menu-entry.ts';
 
 /** What “split” cuts into, from its line: `2 | 3`. */
 function sidesOf(line: string): string {
@@ -20,7 +26,10 @@ export function presetEntries(frame: Frame, words: LocaleMessages): readonly Men
     const lines = presetLines(preset, frame.members);
     const [first] = lines;
     if (first === undefined) return [];
-    const text = preset === 'split' ? words.controls.splitInto(sidesOf(first)) : words.controls.presets[preset];
+    const text =
+      preset === 'split'
+        ? words.controls.splitInto(sidesOf(first))
+        : words.controls.presets[preset];
     return [say(preset, text, lines.join('; '))];
   });
 }
@@ -41,6 +50,8 @@ export function clusterViewGroups(frame: Frame, words: LocaleMessages): MenuGrou
           ]
         : []),
     ],
-    (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) => command(id, words)),
+    (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) =>
+      command(id, words),
+    ),
   ];
 }

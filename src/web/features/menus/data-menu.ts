@@ -13,16 +13,30 @@ export function keyOfLabel(label: string): string | undefined {
   return deleted ?? put;
 }
 
-export function entryGroups(target: Extract<Selection, { readonly type: 'entry' }>, frame: Frame, words: LocaleMessages): MenuGroups {
+export function entryGroups(
+  target: Extract<Selection, { readonly type: 'entry' }>,
+  frame: Frame,
+  words: LocaleMessages,
+): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
   const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
   const key = keyOfLabel(label);
   return [[why(target, words)], ...(key === undefined ? [] : [keyEntries(key, view, words)])];
 }
 
-export function keyEntries(key: string, member: MemberView | undefined, words: LocaleMessages): readonly MenuEntry[] {
+export function keyEntries(
+  key: string,
+  member: MemberView | undefined,
+  words: LocaleMessages,
+): readonly MenuEntry[] {
   const { entries } = words.controls;
-  const at = member === undefined || member.number === 1 ? 'etcdctl' : `etcdctl --endpoints=${endpointOf(member.clientUrl)}`;
+  const at =
+    member === undefined || member.number === 1
+      ? 'etcdctl'
+      : `etcdctl --endpoints=${endpointOf(member.clientUrl)}`;
   const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;
-  return [say('get', `${entries.getKey}: ${key}`, `${at} get ${word}`), say('del', `${entries.deleteKey}: ${key}`, `${at} del ${word}`)];
+  return [
+    say('get', `${entries.getKey}: ${key}`, `${at} get ${word}`),
+    say('del', `${entries.deleteKey}: ${key}`, `${at} del ${word}`),
+  ];
 }

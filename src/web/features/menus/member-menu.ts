@@ -6,7 +6,14 @@ import { memberLine } from '#web/store/command-lines.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { millis, more, say, why, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import {
+  millis,
+  more,
+  say,
+  why,
+  type MenuEntry,
+  type MenuGroups,
+} from '#web/shared/menu/menu-entry.ts';
 
 export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
@@ -14,14 +21,25 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
   const down = view.life === 'dead' || view.life === 'crashed';
   const alone = frame.members.length === 1;
   const verb = (id: MemberVerb): readonly MenuEntry[] =>
-    MEMBER_VERBS[id].can(view, alone) ? [say(id, entries[id], memberLine(id, name), MEMBER_VERBS[id].key)] : [];
-  const parts = ['disk', 'clock', ...(down ? [] : ['crash' as const]), ...(alone ? [] : ['links' as const])] as const;
+    MEMBER_VERBS[id].can(view, alone)
+      ? [say(id, entries[id], memberLine(id, name), MEMBER_VERBS[id].key)]
+      : [];
+  const parts = [
+    'disk',
+    'clock',
+    ...(down ? [] : ['crash' as const]),
+    ...(alone ? [] : ['links' as const]),
+  ] as const;
   return [
     [
-      ...(view.incarnation === 0 ? [say('start', entries.start, `play start ${name}`)] : verb('restart')),
+      ...(view.incarnation === 0
+        ? [say('start', entries.start, `play start ${name}`)]
+        : verb('restart')),
       ...verb('wipe'),
       ...verb('kill'),
-      ...(down ? [] : [say('power-loss', entries.powerLoss, `${memberLine('kill', name)} --power-loss`)]),
+      ...(down
+        ? []
+        : [say('power-loss', entries.powerLoss, `${memberLine('kill', name)} --power-loss`)]),
       ...verb('freeze'),
       ...verb('thaw'),
       ...verb('timeout'),
@@ -30,7 +48,15 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
     parts.map((type) => more(type, entries[type], { type, member: name })),
     [
       why({ type: 'member', name }, words),
-      ...(down || alone ? [] : [{ id: 'take-over', text: entries.takeOver, run: ({ actions }: Playground) => actions.takeOver(name) }]),
+      ...(down || alone
+        ? []
+        : [
+            {
+              id: 'take-over',
+              text: entries.takeOver,
+              run: ({ actions }: Playground) => actions.takeOver(name),
+            },
+          ]),
       {
         id: 'details',
         text: entries.details,
@@ -74,13 +100,24 @@ const CRASH_POINTS = [
 const SLOW_DISKS = [20_000, 200_000, 1_000_000] as const;
 const RATES = [2, 1.2, 0.5] as const;
 const NORMAL_DISK_MICROS = 1_000;
-export function partGroups(type: MemberPart, { name }: MemberView, frame: Frame, words: LocaleMessages): MenuGroups {
+export function partGroups(
+  type: MemberPart,
+  { name }: MemberView,
+  frame: Frame,
+  words: LocaleMessages,
+): MenuGroups {
   const { entries } = words.controls;
   switch (type) {
     case 'disk':
       return [
         [
-          ...SLOW_DISKS.map((micros) => say(`slow-${micros}`, entries.diskSlow(micros), `play disk ${name} --latency ${millis(micros)}`)),
+          ...SLOW_DISKS.map((micros) =>
+            say(
+              `slow-${micros}`,
+              entries.diskSlow(micros),
+              `play disk ${name} --latency ${millis(micros)}`,
+            ),
+          ),
           say('spiky', entries.diskSpiky, `play disk ${name} --latency spiky:1ms..2s`),
         ],
         [
@@ -90,14 +127,20 @@ export function partGroups(type: MemberPart, { name }: MemberView, frame: Frame,
           say('fsync', entries.diskFsync, `play disk ${name} --fail-fsync`),
         ],
         [
-          say('normal', entries.diskNormal(NORMAL_DISK_MICROS), `play disk ${name} --latency ${millis(NORMAL_DISK_MICROS)}`),
+          say(
+            'normal',
+            entries.diskNormal(NORMAL_DISK_MICROS),
+            `play disk ${name} --latency ${millis(NORMAL_DISK_MICROS)}`,
+          ),
           say('space', entries.diskSpace, `play disk ${name} --full=false`),
           say('flushes', entries.diskFlushes, `play disk ${name} --fail-fsync=false`),
         ],
       ];
     case 'clock':
       return [
-        RATES.map((rate) => say(`rate-${rate}`, entries.clockRate(rate), `play clock ${name} --rate ${rate}`)),
+        RATES.map((rate) =>
+          say(`rate-${rate}`, entries.clockRate(rate), `play clock ${name} --rate ${rate}`),
+        ),
         [
           say('jump', entries.clockJump(5), `play clock ${name} --jump 5s`),
           say('rate-1', entries.clockRate(1), `play clock ${name} --rate 1`),
@@ -112,7 +155,13 @@ export function partGroups(type: MemberPart, { name }: MemberView, frame: Frame,
       return [
         frame.members
           .filter((other) => other.name !== name)
-          .map((other) => more(other.name, entries.linkTo(other.name), { type: 'link', from: name, to: other.name })),
+          .map((other) =>
+            more(other.name, entries.linkTo(other.name), {
+              type: 'link',
+              from: name,
+              to: other.name,
+            }),
+          ),
       ];
   }
 }

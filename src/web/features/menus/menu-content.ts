@@ -21,13 +21,20 @@ export interface MenuContent {
 }
 
 /** What a menu shows now; undefined if what it is about is gone. */
-export function menuContent(target: MenuTarget, frame: Frame, words: LocaleMessages): MenuContent | undefined {
+export function menuContent(
+  target: MenuTarget,
+  frame: Frame,
+  words: LocaleMessages,
+): MenuContent | undefined {
   const { controls } = words;
-  const member = (name: string): MemberView | undefined => frame.members.find((each) => each.name === name);
+  const member = (name: string): MemberView | undefined =>
+    frame.members.find((each) => each.name === name);
   switch (target.type) {
     case 'member': {
       const view = member(target.name);
-      return view === undefined ? undefined : { title: view.name, groups: memberGroups(view, frame, words), parent: undefined };
+      return view === undefined
+        ? undefined
+        : { title: view.name, groups: memberGroups(view, frame, words), parent: undefined };
     }
     case 'disk':
     case 'clock':
@@ -37,24 +44,42 @@ export function menuContent(target: MenuTarget, frame: Frame, words: LocaleMessa
       const parent = { type: 'member' as const, name: target.member };
       return view === undefined
         ? undefined
-        : { title: controls.menuOf[target.type](view.name), groups: partGroups(target.type, view, frame, words), parent };
+        : {
+            title: controls.menuOf[target.type](view.name),
+            groups: partGroups(target.type, view, frame, words),
+            parent,
+          };
     }
     case 'link': {
       const { from, to } = target;
       const title = controls.menuOf.link(clientName(from, words), clientName(to, words));
-      const parent: MenuTarget | undefined = member(from) === undefined ? undefined : { type: 'links', member: from };
+      const parent: MenuTarget | undefined =
+        member(from) === undefined ? undefined : { type: 'links', member: from };
       return { title, groups: linkGroups(from, to, words), parent };
     }
     case 'message': {
       const message = frame.messages.find(({ id }) => id === target.id);
-      if (message === undefined) return { title: controls.menuOf.gone, groups: [[why(target, words)]], parent: undefined };
-      const title = controls.menuOf.message(words.kinds[message.kind], clientName(message.from, words), clientName(message.to, words));
+      if (message === undefined)
+        return { title: controls.menuOf.gone, groups: [[why(target, words)]], parent: undefined };
+      const title = controls.menuOf.message(
+        words.kinds[message.kind],
+        clientName(message.from, words),
+        clientName(message.to, words),
+      );
       return { title, groups: messageGroups(message, words), parent: undefined };
     }
     case 'entry':
-      return { title: controls.menuOf.entry(target.index, target.member), groups: entryGroups(target, frame, words), parent: undefined };
+      return {
+        title: controls.menuOf.entry(target.index, target.member),
+        groups: entryGroups(target, frame, words),
+        parent: undefined,
+      };
     case 'client':
-      return { title: clientName(target.name, words), groups: clientGroups(target.name, frame, words), parent: undefined };
+      return {
+        title: clientName(target.name, words),
+        groups: clientGroups(target.name, frame, words),
+        parent: undefined,
+      };
     case 'key':
       return {
         title: controls.menuOf.key(target.key),
@@ -62,9 +87,17 @@ export function menuContent(target: MenuTarget, frame: Frame, words: LocaleMessa
         parent: undefined,
       };
     case 'presets':
-      return { title: controls.menuOf.presets, groups: [presetEntries(frame, words)], parent: { type: 'stage' } };
+      return {
+        title: controls.menuOf.presets,
+        groups: [presetEntries(frame, words)],
+        parent: { type: 'stage' },
+      };
     case 'stage':
-      return { title: controls.menuOf.stage, groups: clusterViewGroups(frame, words), parent: undefined };
+      return {
+        title: controls.menuOf.stage,
+        groups: clusterViewGroups(frame, words),
+        parent: undefined,
+      };
     default:
       return { title: controls.actions, groups: [[why(target, words)]], parent: undefined };
   }

@@ -4,7 +4,16 @@ import type { Frame, MessageView } from '#protocol/frame.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { command, millis, more, say, why, type LineEntry, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import {
+  command,
+  millis,
+  more,
+  say,
+  why,
+  type LineEntry,
+  type MenuEntry,
+  type MenuGroups,
+} from '#web/shared/menu/menu-entry.ts';
 
 export function linkGroups(from: string, to: string, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
@@ -18,9 +27,19 @@ export function linkGroups(from: string, to: string, words: LocaleMessages): Men
     ],
     [
       ...[50_000, 300_000].map((micros) =>
-        say(`latency-${micros}`, entries.latency(micros), linkLine(from, to, 'both', `--latency ${millis(micros)}`)),
+        say(
+          `latency-${micros}`,
+          entries.latency(micros),
+          linkLine(from, to, 'both', `--latency ${millis(micros)}`),
+        ),
       ),
-      ...[10, 50, 0].map((percent) => say(`loss-${percent}`, entries.loss(percent), linkLine(from, to, 'both', `--loss ${percent}%`))),
+      ...[10, 50, 0].map((percent) =>
+        say(
+          `loss-${percent}`,
+          entries.loss(percent),
+          linkLine(from, to, 'both', `--loss ${percent}%`),
+        ),
+      ),
       say('duplicate', entries.duplicate(10), linkLine(from, to, 'both', '--duplicate 10%')),
       say('bandwidth', entries.bandwidth, linkLine(from, to, 'both', '--bandwidth 10KB')),
       say('reorder', entries.reorder(10), linkLine(from, to, 'both', '--reorder 10%')),
@@ -33,7 +52,10 @@ export function linkGroups(from: string, to: string, words: LocaleMessages): Men
 const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
 
 /** What can be done to a message that is on its way. */
-export function messageFaults({ id, kind, lost }: MessageView, words: LocaleMessages): readonly LineEntry[] {
+export function messageFaults(
+  { id, kind, lost }: MessageView,
+  words: LocaleMessages,
+): readonly LineEntry[] {
   if (CLIENT_KINDS.has(kind) || lost !== undefined) return [];
   const { entries } = words.controls;
   const line = (action: string): string => `play message ${id} --${action}`;
@@ -51,11 +73,15 @@ export function messageGroups(message: MessageView, words: LocaleMessages): Menu
     messageFaults(message, words),
     [
       why({ type: 'message', id: message.id }, words),
-      more('link', words.controls.menuOf.link(clientName(message.from, words), clientName(message.to, words)), {
-        type: 'link',
-        from: message.from,
-        to: message.to,
-      }),
+      more(
+        'link',
+        words.controls.menuOf.link(clientName(message.from, words), clientName(message.to, words)),
+        {
+          type: 'link',
+          from: message.from,
+          to: message.to,
+        },
+      ),
     ],
   ].filter((group) => group.length > 0);
 }
@@ -67,12 +93,22 @@ export function clientGroups(name: string, frame: Frame, words: LocaleMessages):
     client === undefined
       ? []
       : [
-          client.frozen ? say('thaw', entries.thaw, `play thaw ${name}`) : say('freeze', entries.freeze, `play freeze ${name}`),
+          client.frozen
+            ? say('thaw', entries.thaw, `play thaw ${name}`)
+            : say('freeze', entries.freeze, `play freeze ${name}`),
           say('kill', entries.kill, `play kill ${name}`),
         ];
   const links =
     client === undefined
       ? []
-      : frame.members.map((member) => more(member.name, entries.linkTo(member.name), { type: 'link', from: name, to: member.name }));
-  return [process, links, [command('request', words), why({ type: 'client', name }, words)]].filter((group) => group.length > 0);
+      : frame.members.map((member) =>
+          more(member.name, entries.linkTo(member.name), {
+            type: 'link',
+            from: name,
+            to: member.name,
+          }),
+        );
+  return [process, links, [command('request', words), why({ type: 'client', name }, words)]].filter(
+    (group) => group.length > 0,
+  );
 }

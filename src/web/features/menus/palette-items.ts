@@ -10,9 +10,18 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
-import { COMMANDS, isOffered, PAGE_COMMANDS, type PageCommand } from '#web/shared/commands/page-commands.ts';
+import {
+  COMMANDS,
+  isOffered,
+  PAGE_COMMANDS,
+  type PageCommand,
+} from '#web/shared/commands/page-commands.ts';
 
-export type PaletteItem = { readonly id: string; readonly text: string; readonly keys: string | undefined } & (
+export type PaletteItem = {
+  readonly id: string;
+  readonly text: string;
+  readonly keys: string | undefined;
+} & (
   | { readonly type: 'command'; readonly command: PageCommand }
   | { readonly type: 'step'; readonly step: StepChoice }
   | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
@@ -21,27 +30,43 @@ export type PaletteItem = { readonly id: string; readonly text: string; readonly
 /** Items shown at once. */
 export const PALETTE_MAX = 60;
 
-const lines = (prefix: string, groups: readonly (readonly MenuEntry[])[], name: (text: string) => string): readonly PaletteItem[] =>
-  groups
-    .flat()
-    .flatMap((entry) =>
-      'line' in entry
-        ? [{ type: 'line', id: `${prefix}/${entry.id}`, text: name(entry.text), keys: undefined, line: entry.line, typed: false }]
-        : [],
-    );
+const lines = (
+  prefix: string,
+  groups: readonly (readonly MenuEntry[])[],
+  name: (text: string) => string,
+): readonly PaletteItem[] =>
+  groups.flat().flatMap((entry) =>
+    'line' in entry
+      ? [
+          {
+            type: 'line',
+            id: `${prefix}/${entry.id}`,
+            text: name(entry.text),
+            keys: undefined,
+            line: entry.line,
+            typed: false,
+          },
+        ]
+      : [],
+  );
 
 /** Everything, in the order in which it is listed without a search. */
-export function paletteItems(state: PlaygroundState, words: LocaleMessages): readonly PaletteItem[] {
+export function paletteItems(
+  state: PlaygroundState,
+  words: LocaleMessages,
+): readonly PaletteItem[] {
   const { frame } = state;
   if (frame === undefined) return [];
   const { commands, palette } = words.controls;
-  const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isOffered(id, state)).map((command): PaletteItem => ({
-    type: 'command',
-    id: command,
-    text: commands[command],
-    keys: COMMANDS[command].key,
-    command,
-  }));
+  const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isOffered(id, state)).map(
+    (command): PaletteItem => ({
+      type: 'command',
+      id: command,
+      text: commands[command],
+      keys: COMMANDS[command].key,
+      command,
+    }),
+  );
   const steps = STEP_CHOICES.map((step): PaletteItem => ({
     type: 'step',
     id: `step/${step}`,
@@ -56,7 +81,9 @@ export function paletteItems(state: PlaygroundState, words: LocaleMessages): rea
       { type: 'disk' as const, member: name },
       { type: 'clock' as const, member: name },
     ].flatMap((target) =>
-      lines(`${target.type}/${name}`, menuContent(target, frame, words)?.groups ?? [], (text) => palette.ofMember(text, name)),
+      lines(`${target.type}/${name}`, menuContent(target, frame, words)?.groups ?? [], (text) =>
+        palette.ofMember(text, name),
+      ),
     ),
   );
   const links = frame.members.flatMap((a, at) =>
@@ -76,10 +103,15 @@ export function paletteItems(state: PlaygroundState, words: LocaleMessages): rea
 }
 
 /** A line of the shell, as opposed to words to look for. */
-const isLine = (query: string): boolean => /^(play|etcdctl|etcdutl|curl|http|at)\s+\S/.test(query.trim());
+const isLine = (query: string): boolean =>
+  /^(play|etcdctl|etcdutl|curl|http|at)\s+\S/.test(query.trim());
 
 /** Those in which every word of the query stands, best first; a typed line comes before all. */
-export function findItems(items: readonly PaletteItem[], query: string, words: LocaleMessages): readonly PaletteItem[] {
+export function findItems(
+  items: readonly PaletteItem[],
+  query: string,
+  words: LocaleMessages,
+): readonly PaletteItem[] {
   const asked = query.trim().toLowerCase();
   const wanted = asked.split(/\s+/).filter((word) => word !== '');
   const scored = items.flatMap((item, at) => {
@@ -95,7 +127,16 @@ export function findItems(items: readonly PaletteItem[], query: string, words: L
   const found = scored.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
   const line = query.trim();
   const typed: readonly PaletteItem[] = isLine(query)
-    ? [{ type: 'line', id: 'typed', text: words.controls.palette.run(line), keys: undefined, line, typed: true }]
+    ? [
+        {
+          type: 'line',
+          id: 'typed',
+          text: words.controls.palette.run(line),
+          keys: undefined,
+          line,
+          typed: true,
+        },
+      ]
     : [];
   return [...typed, ...found].slice(0, PALETTE_MAX);
 }

@@ -15,7 +15,8 @@ import '#web/features/data/data.css';
 const PAGE = './real.html';
 
 export function AttachDialog(): JSX.Element {
-  const { attach: words } = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { attach: words } =
+    useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
   const { attach } = useActions();
   return (
     <Dialog title={words.title}>

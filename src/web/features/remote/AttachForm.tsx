@@ -7,7 +7,14 @@ import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/attached.css';
 
 const FILES = ['ca', 'cert', 'key'] as const;
-const EMPTY_QUERY: AttachQuery = { endpoints: '', user: '', password: '', ca: '', cert: '', key: '' };
+const EMPTY_QUERY: AttachQuery = {
+  endpoints: '',
+  user: '',
+  password: '',
+  ca: '',
+  cert: '',
+  key: '',
+};
 
 interface AttachFormProps {
   /** Opens the cluster's page, or returns the error. */
@@ -37,10 +44,20 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
       <details>
         <summary>{hasFiles ? words.more : words.user}</summary>
         <div className="fields fields-wrap">
-          <TextField label={words.user} value={query.user} onChange={(user) => set({ user })} required={query.password !== ''} />
+          <TextField
+            label={words.user}
+            value={query.user}
+            onChange={(user) => set({ user })}
+            required={query.password !== ''}
+          />
           <label className="field field-grow">
             <span>{words.password}</span>
-            <input type="password" autoComplete="off" value={query.password} onChange={({ target }) => set({ password: target.value })} />
+            <input
+              type="password"
+              autoComplete="off"
+              value={query.password}
+              onChange={({ target }) => set({ password: target.value })}
+            />
           </label>
         </div>
         {hasFiles &&
@@ -65,7 +82,8 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
       </button>
       {answer?.type === 'error' && (
         <p className="data-error" role="alert">
-          {words.problems[answer.problem]} {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}
+          {words.problems[answer.problem]}{' '}
+          {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}
         </p>
       )}
     </form>

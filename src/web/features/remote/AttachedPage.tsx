@@ -11,11 +11,22 @@ import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { leaderOf } from '#web/features/remote/real-frame.ts';
 import { RealMembers, Troubles, Warnings } from '#web/features/remote/RealMembers.tsx';
 import { RealRing } from '#web/features/remote/RealRing.tsx';
-import { EMPTY_TIMELINE, withEarlier, withSample, type SampleStore, type SampleHistory } from '#web/features/remote/sample-history.ts';
+import {
+  EMPTY_TIMELINE,
+  withEarlier,
+  withSample,
+  type SampleStore,
+  type SampleHistory,
+} from '#web/features/remote/sample-history.ts';
 import { SeenTimeline } from '#web/features/remote/SeenTimeline.tsx';
 import { DataViews } from '#web/features/data/DataViews.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
-import { PlaygroundContext, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  PlaygroundContext,
+  usePage,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 import '#web/features/remote/attached.css';
 
@@ -31,7 +42,9 @@ interface Seen {
 function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
   const [seen, setSeen] = useState<Seen>({ tape: EMPTY_TIMELINE, isServerDown: false });
   const isBegun = useRef(false);
-  const ended = useAppState(({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id);
+  const ended = useAppState(
+    ({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id,
+  );
   useEffect(() => {
     let isOver = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -49,7 +62,11 @@ function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
           const sample = { at: Date.now(), cluster };
           setSeen(({ tape }) => ({ tape: withSample(tape, sample), isServerDown: false }));
           if (!isBegun.current)
-            void kept.earlier(cluster).then((earlier) => setSeen((now) => ({ ...now, tape: withEarlier(now.tape, earlier) })));
+            void kept
+              .earlier(cluster)
+              .then((earlier) =>
+                setSeen((now) => ({ ...now, tape: withEarlier(now.tape, earlier) })),
+              );
           isBegun.current = true;
           void kept.keep(sample);
         })
@@ -68,9 +85,15 @@ function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
 }
 
 /** The data views over the cluster as it is now. */
-function RealData({ sourceOf, mayWrite }: Pick<AttachedPageProps, 'sourceOf'> & Pick<RealCluster, 'mayWrite'>): JSX.Element {
+function RealData({
+  sourceOf,
+  mayWrite,
+}: Pick<AttachedPageProps, 'sourceOf'> & Pick<RealCluster, 'mayWrite'>): JSX.Element {
   const page = usePage();
-  const context = useMemo(() => ({ ...page, playground: { ...page.playground, source: sourceOf(mayWrite) } }), [page, sourceOf, mayWrite]);
+  const context = useMemo(
+    () => ({ ...page, playground: { ...page.playground, source: sourceOf(mayWrite) } }),
+    [page, sourceOf, mayWrite],
+  );
   return (
     <PlaygroundContext value={context}>
       <DataViews />
@@ -86,13 +109,20 @@ export interface AttachedPageProps extends CopyActions {
   readonly agreement: PendingConfirmations;
 }
 
-export function AttachedPage({ look, kept, sourceOf, agreement, ...copying }: AttachedPageProps): JSX.Element {
+export function AttachedPage({
+  look,
+  kept,
+  sourceOf,
+  agreement,
+  ...copying
+}: AttachedPageProps): JSX.Element {
   const words = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
   const { name } = useMessages();
   const { tape, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();
   const newest = tape.samples.at(-1)?.cluster;
-  const past = at === undefined ? undefined : tape.samples.find((sample) => sample.at === at)?.cluster;
+  const past =
+    at === undefined ? undefined : tape.samples.find((sample) => sample.at === at)?.cluster;
   const cluster = past ?? newest;
   const leader = cluster === undefined ? undefined : leaderOf(cluster);
   const isAnswered = cluster?.members.some(({ status }) => status !== undefined) === true;

@@ -19,7 +19,9 @@ export function ConfirmLine({
   readonly words: RemoteMessages['confirm'];
 }): JSX.Element | null {
   const line = useSyncExternalStore(agreement.subscribe, agreement.line);
-  return line === undefined ? null : <Question key={line} line={line} answer={agreement.answer} words={words} />;
+  return line === undefined ? null : (
+    <Question key={line} line={line} answer={agreement.answer} words={words} />
+  );
 }
 
 function Question({

@@ -15,7 +15,11 @@ export interface CopyActions {
   readonly openCopy: (text: string) => boolean;
 }
 
-export function CopyForm({ copy, openCopy, words }: CopyActions & { readonly words: RemoteMessages }): JSX.Element {
+export function CopyForm({
+  copy,
+  openCopy,
+  words,
+}: CopyActions & { readonly words: RemoteMessages }): JSX.Element {
   const member = useDataMember();
   const [prefix, setPrefix] = useState('');
   const [isBusy, setBusy] = useState(false);
@@ -45,7 +49,11 @@ export function CopyForm({ copy, openCopy, words }: CopyActions & { readonly wor
       <p className="quiet">{words.copy.explained(COPY_KEYS_MAX, sizeText(COPY_BYTES_MAX))}</p>
       <div className="fields">
         <TextField label={words.copy.prefix} value={prefix} onChange={setPrefix} />
-        <button type="submit" className="button button-strong" disabled={isBusy || member === undefined}>
+        <button
+          type="submit"
+          className="button button-strong"
+          disabled={isBusy || member === undefined}
+        >
           {words.copy.take}
         </button>
       </div>

@@ -17,7 +17,8 @@ interface DirectPageProps {
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
-  const { attach: words } = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { attach: words } =
+    useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
   const { name } = useMessages();
   return (
     <div className="attached">

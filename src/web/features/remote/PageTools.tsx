@@ -19,7 +19,12 @@ export function PageTools(): JSX.Element {
       >
         {header.language}
       </button>
-      <button type="button" className="text-button" aria-label={header.themeLabel(header.theme[other])} onClick={() => setTheme(other)}>
+      <button
+        type="button"
+        className="text-button"
+        aria-label={header.themeLabel(header.theme[other])}
+        onClick={() => setTheme(other)}
+      >
         {header.theme[other]}
       </button>
     </nav>

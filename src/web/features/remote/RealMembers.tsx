@@ -40,8 +40,12 @@ function Row({ cluster, member, words }: Props & { readonly member: RealMember }
           </small>
         ))}
       </th>
-      <td title={state === 'unasked' ? words.unaskedExplained : undefined}>{words.states[state]}</td>
-      <td className={member.alarms.length > 0 ? 'data-error' : undefined}>{member.alarms.join(', ')}</td>
+      <td title={state === 'unasked' ? words.unaskedExplained : undefined}>
+        {words.states[state]}
+      </td>
+      <td className={member.alarms.length > 0 ? 'data-error' : undefined}>
+        {member.alarms.join(', ')}
+      </td>
       {facts.map((fact, at) => (
         <td key={at}>{fact}</td>
       ))}
@@ -69,7 +73,11 @@ export function Warnings({ cluster, words }: Props): JSX.Element {
   const missing = missingQuorum(cluster);
   return (
     <>
-      {missing !== undefined && <p className="data-error">{words.noQuorum(missing.answering, missing.voters, missing.quorum)}</p>}
+      {missing !== undefined && (
+        <p className="data-error">
+          {words.noQuorum(missing.answering, missing.voters, missing.quorum)}
+        </p>
+      )}
       {cluster.isSignInBlocked === true && <p className="data-error">{words.signInBlocked}</p>}
       {cluster.memberListError !== undefined && (
         <p className="data-error">
@@ -81,7 +89,9 @@ export function Warnings({ cluster, words }: Props): JSX.Element {
 }
 
 export function Troubles({ cluster, words }: Props): JSX.Element | null {
-  const silent = cluster.endpoints.flatMap(({ url, trouble }) => (trouble === undefined ? [] : [{ url, ...trouble }]));
+  const silent = cluster.endpoints.flatMap(({ url, trouble }) =>
+    trouble === undefined ? [] : [{ url, ...trouble }],
+  );
   if (silent.length === 0) return null;
   return (
     <section className="real-troubles" aria-label={words.troubles}>
@@ -89,7 +99,8 @@ export function Troubles({ cluster, words }: Props): JSX.Element | null {
       <ul>
         {silent.map(({ url, kind, detail }) => (
           <li key={url}>
-            <b className="mono">{url}</b> {words.trouble[kind]} <small className="quiet">({detail})</small>
+            <b className="mono">{url}</b> {words.trouble[kind]}{' '}
+            <small className="quiet">({detail})</small>
           </li>
         ))}
       </ul>

@@ -15,7 +15,13 @@ const MARGIN = 76;
 /** Members up to which there is room for larger discs. */
 const FEW = 5;
 
-export function RealRing({ cluster, words }: { readonly cluster: RealCluster; readonly words: RemoteMessages }): JSX.Element {
+export function RealRing({
+  cluster,
+  words,
+}: {
+  readonly cluster: RealCluster;
+  readonly words: RemoteMessages;
+}): JSX.Element {
   const { stage } = useMessages();
   const { members } = cluster;
   const radius = members.length > FEW ? 26 : 36;
@@ -23,12 +29,32 @@ export function RealRing({ cluster, words }: { readonly cluster: RealCluster; re
   const width = members.length > FEW ? 600 : 400;
   const ring = { centre: { x: width / 2, y: 196 }, rx: width / 2 - MARGIN, ry: 126 };
   return (
-    <svg className="real-ring" viewBox={`0 0 ${width} ${HEIGHT}`} role="img" aria-label={words.ring}>
-      {members.length > 1 && <ellipse className="ring ring-track" cx={ring.centre.x} cy={ring.centre.y} rx={ring.rx} ry={ring.ry} />}
+    <svg
+      className="real-ring"
+      viewBox={`0 0 ${width} ${HEIGHT}`}
+      role="img"
+      aria-label={words.ring}
+    >
+      {members.length > 1 && (
+        <ellipse
+          className="ring ring-track"
+          cx={ring.centre.x}
+          cy={ring.centre.y}
+          rx={ring.rx}
+          ry={ring.ry}
+        />
+      )}
       {members.map((member, at) => {
-        const place = members.length === 1 ? ring.centre : ringPoint(ring, ringAngle(at, members.length), 1);
+        const place =
+          members.length === 1 ? ring.centre : ringPoint(ring, ringAngle(at, members.length), 1);
         const label = { x: 0, y: radius + 26, anchor: 'middle' as const };
-        const shape = { member: realMemberView(cluster, member), place, radius, label, crown: crownAbove(radius) };
+        const shape = {
+          member: realMemberView(cluster, member),
+          place,
+          radius,
+          label,
+          crown: crownAbove(radius),
+        };
         return (
           <g key={member.id} transform={`translate(${place.x} ${place.y})`}>
             <MemberDrawing shape={shape} termWord={stage.term} now={undefined} />

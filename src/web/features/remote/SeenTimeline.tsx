@@ -38,7 +38,12 @@ interface SeenTimelineProps {
   readonly words: RemoteMessages['tape'];
 }
 
-export function SeenTimeline({ tape: { samples, changes }, shown, onShow, words }: SeenTimelineProps): JSX.Element | null {
+export function SeenTimeline({
+  tape: { samples, changes },
+  shown,
+  onShow,
+  words,
+}: SeenTimelineProps): JSX.Element | null {
   const last = samples.length - 1;
   const found = shown === undefined ? -1 : samples.findIndex(({ at }) => at === shown);
   const index = found === -1 ? last : found;
@@ -52,8 +57,15 @@ export function SeenTimeline({ tape: { samples, changes }, shown, onShow, words 
     <section className="card seen-timeline" aria-label={words.title}>
       <div className="watcher-head">
         <h2>{words.title}</h2>
-        <output className="mono">{words.sample(timeText(sample.at), index + 1, samples.length)}</output>
-        <button type="button" className="button" disabled={shown === undefined} onClick={() => onShow(undefined)}>
+        <output className="mono">
+          {words.sample(timeText(sample.at), index + 1, samples.length)}
+        </output>
+        <button
+          type="button"
+          className="button"
+          disabled={shown === undefined}
+          onClick={() => onShow(undefined)}
+        >
           {words.now}
         </button>
       </div>
@@ -72,7 +84,9 @@ export function SeenTimeline({ tape: { samples, changes }, shown, onShow, words 
         aria-valuetext={timeText(sample.at)}
         onChange={(event) => show(Number(event.target.value))}
       />
-      <p className="quiet">{gap > GAP_MILLIS_MIN ? words.gap(Math.round(gap / 1000)) : words.explained}</p>
+      <p className="quiet">
+        {gap > GAP_MILLIS_MIN ? words.gap(Math.round(gap / 1000)) : words.explained}
+      </p>
       {changes.length > 0 && (
         <ol className="seen-changes scroll" aria-label={words.list} tabIndex={0}>
           {changes
@@ -80,7 +94,11 @@ export function SeenTimeline({ tape: { samples, changes }, shown, onShow, words 
             .toReversed()
             .map(({ at, change }, each) => (
               <li key={changes.length - each}>
-                <button type="button" className="link-button" onClick={() => show(place.get(at) ?? last)}>
+                <button
+                  type="button"
+                  className="link-button"
+                  onClick={() => show(place.get(at) ?? last)}
+                >
                   <span className="mono">{timeText(at)}</span> {changeText(change, words)}
                 </button>
               </li>

@@ -10,11 +10,31 @@ import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 /** How far the clock goes on without an answer. */
 const AHEAD_MICROS = 10_000_000;
 
-export type MemberState = 'leader' | 'follower' | 'learner' | 'leaderless' | 'silent' | 'unasked' | 'unstarted';
+export type MemberState =
+  | 'leader'
+  | 'follower'
+  | 'learner'
+  | 'leaderless'
+  | 'silent'
+  | 'unasked'
+  | 'unstarted';
 
-export function stateOf({ id, name, status, isLearner, endpoints, clientUrls }: RealMember): MemberState {
+export function stateOf({
+  id,
+  name,
+  status,
+  isLearner,
+  endpoints,
+  clientUrls,
+}: RealMember): MemberState {
   if (status !== undefined)
-    return status.leader === '' ? 'leaderless' : status.leader === id ? 'leader' : isLearner ? 'learner' : 'follower';
+    return status.leader === ''
+      ? 'leaderless'
+      : status.leader === id
+        ? 'leader'
+        : isLearner
+          ? 'learner'
+          : 'follower';
   if (endpoints.length > 0) return 'silent';
   return name === '' && clientUrls.length === 0 ? 'unstarted' : 'unasked';
 }
@@ -26,16 +46,26 @@ export function nameIn({ members }: RealCluster, { id, name }: RealMember): stri
 }
 
 /** The leader of the highest term that any member reports; an older leader may not know of it yet. */
-export function leaderOf(cluster: RealCluster): { readonly id: string; readonly name: string; readonly term: number } | undefined {
-  const told = cluster.members.flatMap(({ status }) => (status === undefined || status.leader === '' ? [] : [status]));
+export function leaderOf(
+  cluster: RealCluster,
+): { readonly id: string; readonly name: string; readonly term: number } | undefined {
+  const told = cluster.members.flatMap(({ status }) =>
+    status === undefined || status.leader === '' ? [] : [status],
+  );
   const newest = told.toSorted((a, b) => b.term - a.term)[0];
   if (newest === undefined) return undefined;
   const member = cluster.members.find(({ id }) => id === newest.leader);
-  return { id: newest.leader, name: member === undefined ? newest.leader : nameIn(cluster, member), term: newest.term };
+  return {
+    id: newest.leader,
+    name: member === undefined ? newest.leader : nameIn(cluster, member),
+    term: newest.term,
+  };
 }
 
 /** Returns the vote counts if no leader is known and fewer voters respond than an election needs. */
-export function missingQuorum(cluster: RealCluster): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
+export function missingQuorum(
+  cluster: RealCluster,
+): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
   const answering = voters.filter(({ status }) => status !== undefined).length;
   const quorum = Math.floor(voters.length / 2) + 1;
@@ -67,7 +97,9 @@ export function realMemberView(cluster: RealCluster, member: RealMember): Member
 /** @param now the page's clock, µs */
 export function realFrame(cluster: RealCluster, now: number): Frame {
   const leader = leaderOf(cluster);
-  const members = cluster.members.filter(({ status }) => status !== undefined).map((member) => realMemberView(cluster, member));
+  const members = cluster.members
+    .filter(({ status }) => status !== undefined)
+    .map((member) => realMemberView(cluster, member));
   return {
     run: {
       engine: '',

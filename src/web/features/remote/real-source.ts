@@ -1,7 +1,15 @@
 /** A real cluster as the source of the data views. */
 
 import type { RealCluster } from '#protocol/remote.ts';
-import type { AnswerTo, AuthQuery, ClusterAnswer, ClusterQuery, DataAnswer, DataQuery, DataSource } from '#protocol/data/data.ts';
+import type {
+  AnswerTo,
+  AuthQuery,
+  ClusterAnswer,
+  ClusterQuery,
+  DataAnswer,
+  DataQuery,
+  DataSource,
+} from '#protocol/data/data.ts';
 import { leaderOf, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
 
 /** Asks the server, which is of the same build. */
@@ -12,7 +20,9 @@ const EMPTY_CLUSTER: RealCluster = { id: '', mayWrite: false, members: [], endpo
 function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterAnswer {
   const leader = leaderOf(cluster);
   const voters = cluster.members.filter(({ isLearner }) => !isLearner).length;
-  const versions = cluster.members.flatMap(({ status }) => (status === undefined ? [] : [status.version]));
+  const versions = cluster.members.flatMap(({ status }) =>
+    status === undefined ? [] : [status.version],
+  );
   return {
     type: 'cluster',
     at: 0,
@@ -34,7 +44,13 @@ function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterA
       status:
         one.status === undefined
           ? undefined
-          : { ...one.status, role: stateOf(one), lastIndex: one.status.index, quota: one.status.quota, busyUntil: undefined },
+          : {
+              ...one.status,
+              role: stateOf(one),
+              lastIndex: one.status.index,
+              quota: one.status.quota,
+              busyUntil: undefined,
+            },
       match: undefined,
       alarms: one.alarms,
     })),
@@ -46,7 +62,12 @@ function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterA
  * @param seen the cluster as it was seen last
  * @param now the page's clock, µs
  */
-export function realSource(ask: AskServer, writes: boolean, seen: () => RealCluster | undefined, now: () => number): DataSource {
+export function realSource(
+  ask: AskServer,
+  writes: boolean,
+  seen: () => RealCluster | undefined,
+  now: () => number,
+): DataSource {
   let users: { readonly id: string; readonly answer: Promise<DataAnswer> } | undefined;
   /** Each question about users is an entry of the cluster's log: it is put once. */
   const askUsers = (query: AuthQuery): Promise<DataAnswer> => {
@@ -75,7 +96,8 @@ export function realSource(ask: AskServer, writes: boolean, seen: () => RealClus
       const cluster = seen() ?? EMPTY_CLUSTER;
       const member = 'member' in query ? query.member : '';
       const id = cluster.members.find((one) => nameIn(cluster, one) === member)?.id ?? member;
-      const asked = 'member' in query && query.type !== 'cluster' ? { ...query, member: id } : query;
+      const asked =
+        'member' in query && query.type !== 'cluster' ? { ...query, member: id } : query;
       return { ...(await find(asked)), member } as AnswerTo<Q>; // the server answers as it is asked
     },
   };

@@ -21,7 +21,11 @@ const status = (leader: string, term: number): RealStatus => ({
   dbSizeInUse: 1,
   quota: undefined,
 });
-const member = (id: string, told: RealStatus | undefined, alarms: readonly string[] = []): RealMember => ({
+const member = (
+  id: string,
+  told: RealStatus | undefined,
+  alarms: readonly string[] = [],
+): RealMember => ({
   id,
   name: `m${id}`,
   isLearner: false,
@@ -31,7 +35,12 @@ const member = (id: string, told: RealStatus | undefined, alarms: readonly strin
   endpoints: [`http://127.0.0.1:${id}`],
   alarms,
 });
-const cluster = (...members: readonly RealMember[]): RealCluster => ({ id: 'c', mayWrite: false, members, endpoints: [] });
+const cluster = (...members: readonly RealMember[]): RealCluster => ({
+  id: 'c',
+  mayWrite: false,
+  members,
+  endpoints: [],
+});
 
 describe('what was seen of a real cluster', () => {
   it('tells leaders, alarms, members and who does not answer', () => {
@@ -65,9 +74,17 @@ describe('what was seen of a real cluster', () => {
   });
 
   it('goes on after a reload, unless another cluster had the same addresses', () => {
-    const seen = (at: number, id: string, term: number) => ({ at, cluster: { ...cluster(member('1', status('1', term))), id } });
+    const seen = (at: number, id: string, term: number) => ({
+      at,
+      cluster: { ...cluster(member('1', status('1', term))), id },
+    });
     const now = withSample(EMPTY_TIMELINE, seen(9, 'c', 4));
-    const tape = withEarlier(now, [seen(1, 'other', 1), seen(2, 'c', 2), seen(3, '', 3), seen(9, 'c', 4)]);
+    const tape = withEarlier(now, [
+      seen(1, 'other', 1),
+      seen(2, 'c', 2),
+      seen(3, '', 3),
+      seen(9, 'c', 4),
+    ]);
     expect(tape.samples.map(({ at }) => at)).toEqual([2, 3, 9]);
     expect(tape.changes.map(({ at }) => at)).toEqual([3, 9]);
     expect(withEarlier(now, [])).toEqual(now);

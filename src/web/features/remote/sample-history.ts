@@ -14,7 +14,10 @@ export interface Sample {
 
 export type Change =
   | { readonly type: 'leader'; readonly member: string; readonly term: number }
-  | { readonly type: 'no-leader' | 'silent' | 'answers' | 'joined' | 'left'; readonly member: string }
+  | {
+      readonly type: 'no-leader' | 'silent' | 'answers' | 'joined' | 'left';
+      readonly member: string;
+    }
   | { readonly type: 'alarm' | 'alarm-over'; readonly member: string; readonly alarm: string }
   | { readonly type: 'version'; readonly member: string; readonly version: string };
 
@@ -44,12 +47,20 @@ export const SAMPLES_MAX = 5400;
 
 function changesOf(before: RealMember, after: RealMember, member: string): readonly Change[] {
   const changes: Change[] = [];
-  if (before.status !== undefined && after.status === undefined) changes.push({ type: 'silent', member });
-  if (before.status === undefined && after.status !== undefined) changes.push({ type: 'answers', member });
-  if (before.status !== undefined && after.status !== undefined && before.status.version !== after.status.version)
+  if (before.status !== undefined && after.status === undefined)
+    changes.push({ type: 'silent', member });
+  if (before.status === undefined && after.status !== undefined)
+    changes.push({ type: 'answers', member });
+  if (
+    before.status !== undefined &&
+    after.status !== undefined &&
+    before.status.version !== after.status.version
+  )
     changes.push({ type: 'version', member, version: after.status.version });
-  for (const alarm of after.alarms) if (!before.alarms.includes(alarm)) changes.push({ type: 'alarm', member, alarm });
-  for (const alarm of before.alarms) if (!after.alarms.includes(alarm)) changes.push({ type: 'alarm-over', member, alarm });
+  for (const alarm of after.alarms)
+    if (!before.alarms.includes(alarm)) changes.push({ type: 'alarm', member, alarm });
+  for (const alarm of before.alarms)
+    if (!after.alarms.includes(alarm)) changes.push({ type: 'alarm-over', member, alarm });
   return changes;
 }
 
@@ -83,7 +94,13 @@ export function withSample({ samples, changes }: SampleHistory, sample: Sample):
   const last = samples.at(-1);
   const kept = [...samples, sample].slice(-SAMPLES_MAX);
   const since = kept[0]?.at ?? 0;
-  return { samples: kept, changes: [...changes.filter(({ at }) => at >= since), ...(last === undefined ? [] : changesFrom(last, sample))] };
+  return {
+    samples: kept,
+    changes: [
+      ...changes.filter(({ at }) => at >= since),
+      ...(last === undefined ? [] : changesFrom(last, sample)),
+    ],
+  };
 }
 
 /**
@@ -94,6 +111,11 @@ export function withEarlier({ samples }: SampleHistory, earlier: readonly Sample
   const first = samples[0]?.at ?? Infinity;
   const all = [...earlier.filter(({ at }) => at < first), ...samples].slice(-SAMPLES_MAX);
   const id = all.findLast(({ cluster }) => cluster.id !== '')?.cluster.id;
-  const own = all.slice(all.findLastIndex(({ cluster }) => cluster.id !== '' && cluster.id !== id) + 1);
-  return { samples: own, changes: own.flatMap((sample, i) => (i === 0 ? [] : changesFrom(own[i - 1] ?? sample, sample))) };
+  const own = all.slice(
+    all.findLastIndex(({ cluster }) => cluster.id !== '' && cluster.id !== id) + 1,
+  );
+  return {
+    samples: own,
+    changes: own.flatMap((sample, i) => (i === 0 ? [] : changesFrom(own[i - 1] ?? sample, sample))),
+  };
 }

@@ -21,7 +21,9 @@ function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
   const [ref, size] = useSize<HTMLDivElement>();
   const { operations, verdict, count, initial } = judged;
   const scene = useMemo(() => {
-    const last = Math.max(...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
+    const last = Math.max(
+      ...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt),
+    );
     return operationsScene(operations, last + 1, Math.max(280, size.width));
   }, [operations, size.width]);
   return (
@@ -31,11 +33,17 @@ function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
         <p className="quiet">{words.history.shown(operations.length, count)}</p>
       )}
       {verdict === 'not linearizable' && <p>{words.history.begins(initial)}</p>}
-      <OperationsDrawing scene={scene} clientOf={words.history.process} titleOf={({ text }) => text} timeOf={noTime} />
+      <OperationsDrawing
+        scene={scene}
+        clientOf={words.history.process}
+        titleOf={({ text }) => text}
+        timeOf={noTime}
+      />
       <ol className="history-list">
         {operations.map(({ client, call, text, place, isStuck }) => (
           <li key={call} className={isStuck === true ? 'history-stuck' : undefined}>
-            {words.history.process(client)} <code>{text}</code> <span className="quiet">{words.history.place(place)}</span>
+            {words.history.process(client)} <code>{text}</code>{' '}
+            <span className="quiet">{words.history.place(place)}</span>
           </li>
         ))}
       </ol>
@@ -57,10 +65,17 @@ export function HistoryDialog({ history }: { readonly history: HistoryState }): 
       </p>
       <label className="field-row">
         {words.history.model}{' '}
-        <select value={model ?? ''} onChange={({ target }) => judgeAs({ model: HISTORY_MODELS.find((each) => each === target.value) })}>
+        <select
+          value={model ?? ''}
+          onChange={({ target }) =>
+            judgeAs({ model: HISTORY_MODELS.find((each) => each === target.value) })
+          }
+        >
           <option value="">
             {words.history.guessed}
-            {model === undefined && answer?.type === 'judged' && `: ${words.history.models[answer.model]}`}
+            {model === undefined &&
+              answer?.type === 'judged' &&
+              `: ${words.history.models[answer.model]}`}
           </option>
           {HISTORY_MODELS.map((each) => (
             <option key={each} value={each}>
@@ -75,7 +90,9 @@ export function HistoryDialog({ history }: { readonly history: HistoryState }): 
           type="text"
           value={initial}
           placeholder={words.history.initialHint}
-          onChange={({ target }) => judgeAs({ initial: target.value === '' ? undefined : target.value })}
+          onChange={({ target }) =>
+            judgeAs({ initial: target.value === '' ? undefined : target.value })
+          }
         />
       </label>
       {answer?.type === 'judged' && answer.operations.length > 0 && <Operations judged={answer} />}

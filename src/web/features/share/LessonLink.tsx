@@ -6,7 +6,11 @@ import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 
-export function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.Element | undefined {
+export function LessonLink({
+  copy,
+}: {
+  readonly copy: (text: string) => void;
+}): JSX.Element | undefined {
   const words = useMessages();
   const { lessonLink, showSheets } = useActions();
   const lesson = useAppState((state) => state.lesson);

@@ -17,7 +17,8 @@ export function OpenFileButton(): JSX.Element {
   );
 }
 
-const holdsFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+const holdsFile = (event: DragEvent): boolean =>
+  event.dataTransfer?.types.includes('Files') ?? false;
 
 /** Covers the page while a file is dragged over it. */
 export function DropPlace(): JSX.Element | undefined {

@@ -8,7 +8,13 @@ import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import '#web/shared/styles/share.css';
 
-function Scenario({ id, onSaid }: { readonly id: ScenarioId; readonly onSaid: (text: string) => void }): JSX.Element {
+function Scenario({
+  id,
+  onSaid,
+}: {
+  readonly id: ScenarioId;
+  readonly onSaid: (text: string) => void;
+}): JSX.Element {
   const words = useMessages();
   const { copy, lessonLink, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening !== undefined);
@@ -20,7 +26,12 @@ function Scenario({ id, onSaid }: { readonly id: ScenarioId; readonly onSaid: (t
       <h3>{name}</h3>
       <p>{shows}</p>
       <div className="share-row">
-        <button type="button" className="button button-strong" disabled={opening} onClick={() => openLesson(id, 0)}>
+        <button
+          type="button"
+          className="button button-strong"
+          disabled={opening}
+          onClick={() => openLesson(id, 0)}
+        >
           {words.scenarios.open}
         </button>
         <button
@@ -36,7 +47,9 @@ function Scenario({ id, onSaid }: { readonly id: ScenarioId; readonly onSaid: (t
         </button>
         <QrButton name={words.scenarios.qr} shown={qr} onShown={setQr} />
       </div>
-      {qr && <QrCode text={link} label={words.scenarios.qrLabel(name)} onClose={() => setQr(false)} />}
+      {qr && (
+        <QrCode text={link} label={words.scenarios.qrLabel(name)} onClose={() => setQr(false)} />
+      )}
     </li>
   );
 }

@@ -2,7 +2,12 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  usePage,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
@@ -27,7 +32,9 @@ const STRETCH = 30_000_000;
 const BUSY = 200_000;
 
 /** What was done last, or what failed. */
-type Said = { readonly type: 'none' | 'working' | 'copied' } | { readonly type: 'failed'; readonly reason: string };
+type Said =
+  | { readonly type: 'none' | 'working' | 'copied' }
+  | { readonly type: 'failed'; readonly reason: string };
 
 interface LinkPartProps {
   readonly address: string;
@@ -47,7 +54,12 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
         <legend className="visually-hidden">{words.share.opens}</legend>
         {([false, true] as const).map((runs) => (
           <label key={String(runs)} className="check">
-            <input type="radio" name="share-time" checked={playing === runs} onChange={() => onPlaying(runs)} />
+            <input
+              type="radio"
+              name="share-time"
+              checked={playing === runs}
+              onChange={() => onPlaying(runs)}
+            />
             <span>{runs ? words.share.running : words.share.paused}</span>
           </label>
         ))}
@@ -59,19 +71,33 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
         </button>
         <QrButton name={words.share.showQr} shown={qr} onShown={setQr} />
       </div>
-      {qr && address.length <= QR_TEXT_MAX && <QrCode text={address} label={words.share.qrLabel} onClose={() => setQr(false)} />}
-      {qr && address.length > QR_TEXT_MAX && <p className="share-note">{words.share.qrTooLong(address.length)}</p>}
+      {qr && address.length <= QR_TEXT_MAX && (
+        <QrCode text={address} label={words.share.qrLabel} onClose={() => setQr(false)} />
+      )}
+      {qr && address.length > QR_TEXT_MAX && (
+        <p className="share-note">{words.share.qrTooLong(address.length)}</p>
+      )}
     </section>
   );
 }
 
-function FilesPart({ shared, onSaveTrace }: { readonly shared: SharedRun; readonly onSaveTrace: () => void }): JSX.Element {
+function FilesPart({
+  shared,
+  onSaveTrace,
+}: {
+  readonly shared: SharedRun;
+  readonly onSaveTrace: () => void;
+}): JSX.Element {
   const words = useMessages();
   return (
     <section>
       <h3>{words.share.files}</h3>
       <div className="share-row">
-        <button type="button" className="button" onClick={() => saveFile('run.json', shared.file, 'application/json')}>
+        <button
+          type="button"
+          className="button"
+          onClick={() => saveFile('run.json', shared.file, 'application/json')}
+        >
           {words.share.saveRun}
         </button>
         <button type="button" className="button" onClick={onSaveTrace}>
@@ -123,10 +149,15 @@ function ToolsPart({
       only === undefined ? words.share.mermaid : words.share.mermaidOfSelection,
       async () => {
         const { found, now } = await known();
-        copy(mermaidText(found, { from: Math.max(0, now - STRETCH), to: now, only, words, nameOf }));
+        copy(
+          mermaidText(found, { from: Math.max(0, now - STRETCH), to: now, only, words, nameOf }),
+        );
       },
     ],
-    [words.share.shiviz, async () => saveFile('shiviz.log', shivizText((await known()).found, words))],
+    [
+      words.share.shiviz,
+      async () => saveFile('shiviz.log', shivizText((await known()).found, words)),
+    ],
   ];
   return (
     <section>
@@ -143,7 +174,13 @@ function ToolsPart({
   );
 }
 
-function EmbedPart({ address, copy }: { readonly address: string; readonly copy: (text: string) => void }): JSX.Element {
+function EmbedPart({
+  address,
+  copy,
+}: {
+  readonly address: string;
+  readonly copy: (text: string) => void;
+}): JSX.Element {
   const words = useMessages();
   const html = `<iframe src="${address.replace('#', '?embed#')}" title="etcd playground" width="800" height="520"></iframe>`;
   return (
@@ -178,13 +215,16 @@ export function ShareDialog(): JSX.Element {
     );
   };
   const copy = (text: string): void => {
-    void copyText(text).then((done) => setSaid(done ? { type: 'copied' } : { type: 'failed', reason: text }));
+    void copyText(text).then((done) =>
+      setSaid(done ? { type: 'copied' } : { type: 'failed', reason: text }),
+    );
   };
   const saveTrace = async (known: SharedRun): Promise<void> => {
     const trace = await traceJson();
     // The run goes on behind the dialog, so a client may have sent credentials since it was opened.
     const latest = await sharedRun(playing);
-    if (sensitiveInRunFile(latest.file).length > sensitiveInRunFile(known.file).length) setShared(latest);
+    if (sensitiveInRunFile(latest.file).length > sensitiveInRunFile(known.file).length)
+      setShared(latest);
     else saveFile('trace.json', trace, 'application/json');
   };
   useEffect(() => {
@@ -194,7 +234,11 @@ export function ShareDialog(): JSX.Element {
         if (wanted) setShared(found);
       },
       (error: unknown) => {
-        if (wanted) setSaid({ type: 'failed', reason: error instanceof Error ? error.message : String(error) });
+        if (wanted)
+          setSaid({
+            type: 'failed',
+            reason: error instanceof Error ? error.message : String(error),
+          });
       },
     );
     return () => {
@@ -206,9 +250,15 @@ export function ShareDialog(): JSX.Element {
       <div className="share">
         {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
-        {shared?.address !== undefined && <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />}
-        {shared !== undefined && shared.address === undefined && <p className="share-note">{words.share.linkTooLong(shared.length)}</p>}
-        {shared !== undefined && <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />}
+        {shared?.address !== undefined && (
+          <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />
+        )}
+        {shared !== undefined && shared.address === undefined && (
+          <p className="share-note">{words.share.linkTooLong(shared.length)}</p>
+        )}
+        {shared !== undefined && (
+          <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
+        )}
         <p>
           <button type="button" className="button" onClick={() => show('scenarios')}>
             {words.scenarios.more}
@@ -216,7 +266,10 @@ export function ShareDialog(): JSX.Element {
         </p>
         <ToolsPart copy={copy} act={act} />
         {shared?.address !== undefined && <EmbedPart address={shared.address} copy={copy} />}
-        <p className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'} role="status">
+        <p
+          className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'}
+          role="status"
+        >
           {said.type === 'copied' && words.share.copied}
           {said.type === 'working' && words.share.working}
           {said.type === 'failed' && words.share.failed(said.reason)}

@@ -12,7 +12,11 @@ import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts
 import '#web/features/data/data.css';
 import '#web/shared/styles/share.css';
 
-export function SnapshotDialog({ snapshot: { file, prefix, answer } }: { readonly snapshot: SnapshotState }): JSX.Element {
+export function SnapshotDialog({
+  snapshot: { file, prefix, answer },
+}: {
+  readonly snapshot: SnapshotState;
+}): JSX.Element {
   const words = useAppState((state) => state.language) === 'zh' ? chineseSnapshot : englishSnapshot;
   const { readSnapshot, openCopy } = useActions();
   const [typed, setTyped] = useState(prefix);
@@ -21,7 +25,8 @@ export function SnapshotDialog({ snapshot: { file, prefix, answer } }: { readonl
       <p role="status" className={answer?.type === 'error' ? 'data-error' : undefined}>
         {answer === undefined && words.working}
         {answer?.type === 'error' && words.problem(answer.problem, sizeText(SNAPSHOT_BYTES_MAX))}
-        {answer?.type === 'ok' && `${words.found(answer.version, answer.revision)} ${words.count(answer.count, prefix)}`}
+        {answer?.type === 'ok' &&
+          `${words.found(answer.version, answer.revision)} ${words.count(answer.count, prefix)}`}
         {answer?.type === 'ok' && answer.copied < answer.count && ` ${words.cut(answer.copied)}`}
       </p>
       {answer?.type !== 'error' && (

@@ -46,7 +46,9 @@ function standAlone(svg: SVGSVGElement): string {
   // All are read before the first is written: a write would make the browser compute everything anew.
   const looks = elements.map((element) => {
     const computed = getComputedStyle(element);
-    return STYLES.map((name) => [name, computed.getPropertyValue(name)] as const).filter(([, value]) => value !== '');
+    return STYLES.map((name) => [name, computed.getPropertyValue(name)] as const).filter(
+      ([, value]) => value !== '',
+    );
   });
   elements.forEach((element, at) => {
     for (const [name, value] of looks[at] ?? []) element.setAttribute(name, value);

@@ -6,8 +6,17 @@
 import { useMemo, useState, type JSX, type KeyboardEvent, type MouseEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
-import { FLIGHT_GROUPS, type FlightFilter, type FlightGroup } from '#web/features/space-time/drawing/space-time-flights.ts';
-import { axisOf, SPACE_TIME_LEFT, SPACE_TIME_RIGHT, spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
+import {
+  FLIGHT_GROUPS,
+  type FlightFilter,
+  type FlightGroup,
+} from '#web/features/space-time/drawing/space-time-flights.ts';
+import {
+  axisOf,
+  SPACE_TIME_LEFT,
+  SPACE_TIME_RIGHT,
+  spaceTimeScene,
+} from '#web/features/space-time/drawing/space-time-scene.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { useHistory } from '#web/features/space-time/use-history.ts';
 import { SPAN, useGestures, type ShownTime } from '#web/features/space-time/use-shown-time.ts';
@@ -33,7 +42,10 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
         aria-label={words.views.messages}
         value={filter.group}
         onChange={(event) => {
-          onFilter({ ...filter, group: FLIGHT_GROUPS.find((each) => each === event.target.value) ?? 'all' });
+          onFilter({
+            ...filter,
+            group: FLIGHT_GROUPS.find((each) => each === event.target.value) ?? 'all',
+          });
         }}
       >
         {FLIGHT_GROUPS.map((group: FlightGroup) => (
@@ -61,9 +73,13 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
   const words = useMessages();
   const { select, point, openMenu, seek } = useActions();
   const only = useAppState(
-    (state) => selectedMember(state.selected) ?? (state.selected?.type === 'client' ? state.selected.name : undefined),
+    (state) =>
+      selectedMember(state.selected) ??
+      (state.selected?.type === 'client' ? state.selected.name : undefined),
   );
-  const chosen = useAppState((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
+  const chosen = useAppState((state) =>
+    state.selected?.type === 'message' ? state.selected.id : undefined,
+  );
   const related = useAppState((state) => state.related);
   const [shownTime, setLens] = useState<ShownTime>({ span: SPAN.first, endAt: undefined });
   const [asked, setAsked] = useState<FlightFilter>({ only: undefined, group: 'all', text: '' });
@@ -71,20 +87,40 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
   const { width } = size;
   const narrow = width < TOOLS_BESIDE;
   const height = Math.max(110, size.height - (narrow ? 108 : 56));
-  const axis = useMemo(() => (known === undefined ? undefined : axisOf(known.history, known.now)), [known]);
+  const axis = useMemo(
+    () => (known === undefined ? undefined : axisOf(known.history, known.now)),
+    [known],
+  );
   const length = axis?.length ?? 0;
-  const end = axis === undefined || shownTime.endAt === undefined ? length : axis.drawn(shownTime.endAt);
+  const end =
+    axis === undefined || shownTime.endAt === undefined ? length : axis.drawn(shownTime.endAt);
   const scene = useMemo(
     () =>
       known === undefined || axis === undefined
         ? undefined
-        : spaceTimeScene(known.history, { now: known.now, span: shownTime.span, end, filter: { ...asked, only }, width, height }, axis),
+        : spaceTimeScene(
+            known.history,
+            {
+              now: known.now,
+              span: shownTime.span,
+              end,
+              filter: { ...asked, only },
+              width,
+              height,
+            },
+            axis,
+          ),
     [known, axis, shownTime.span, end, asked, only, width, height],
   );
   const plot = Math.max(50, width - SPACE_TIME_LEFT - SPACE_TIME_RIGHT);
-  const gestures = useGestures({ plot, length, end, instant: axis?.instant ?? (() => 0) }, shownTime, setLens);
+  const gestures = useGestures(
+    { plot, length, end, instant: axis?.instant ?? (() => 0) },
+    shownTime,
+    setLens,
+  );
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target !== event.currentTarget) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target !== event.currentTarget)
+      return;
     const acts: Readonly<Record<string, () => void>> = {
       ArrowLeft: () => gestures.pan(-0.2),
       ArrowRight: () => gestures.pan(0.2),
@@ -103,7 +139,10 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
     act();
   };
   const flightOf = (target: EventTarget | null): number | undefined => {
-    const text = target instanceof Element ? target.closest('[data-flight]')?.getAttribute('data-flight') : undefined;
+    const text =
+      target instanceof Element
+        ? target.closest('[data-flight]')?.getAttribute('data-flight')
+        : undefined;
     return text === undefined || text === null ? undefined : Number(text);
   };
   const onDoubleClick = (event: MouseEvent): void => {
@@ -134,7 +173,12 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
         >
           +
         </button>
-        <button type="button" className="text-button" disabled={shownTime.endAt === undefined} onClick={gestures.toPresent}>
+        <button
+          type="button"
+          className="text-button"
+          disabled={shownTime.endAt === undefined}
+          onClick={gestures.toPresent}
+        >
           {words.views.follow}
         </button>
       </div>

@@ -25,7 +25,11 @@ export function useHistory(heartbeats: boolean): Known | undefined {
     newestQuestion<{ readonly frame: Frame; readonly heartbeats: boolean }>({
       ask: async (question) => {
         const { now } = question.frame;
-        const found = await history({ from: Math.max(0, now - REACH), to: now, heartbeats: question.heartbeats });
+        const found = await history({
+          from: Math.max(0, now - REACH),
+          to: now,
+          heartbeats: question.heartbeats,
+        });
         setKnown({ history: found, now });
       },
       isSame: (a, b) => a.frame === b.frame && a.heartbeats === b.heartbeats,

@@ -39,18 +39,26 @@ interface Ground {
  * moves that page.
  */
 function isGesture(event: Event): boolean {
-  if (event instanceof globalThis.WheelEvent) return event.ctrlKey || document.documentElement.dataset['mode'] !== 'embed';
+  if (event instanceof globalThis.WheelEvent)
+    return event.ctrlKey || document.documentElement.dataset['mode'] !== 'embed';
   return !(event instanceof globalThis.MouseEvent) || event.button === 0;
 }
 
 /** D3 reads the gestures; the shown time is React's. Before each gesture D3 is told where it stands. */
-export function useGestures(ground: Ground, shownTime: ShownTime, setLens: (shownTime: ShownTime) => void): Gestures {
+export function useGestures(
+  ground: Ground,
+  shownTime: ShownTime,
+  setLens: (shownTime: ShownTime) => void,
+): Gestures {
   const [svg, setSvg] = useState<SVGSVGElement | null>(null);
   const latest = useRef(ground);
   const show = (on: Ground, span: number, end: number): void => {
     const wide = Math.min(SPAN.most, Math.max(SPAN.least, span));
     const follows = end >= on.length - wide * 0.002;
-    setLens({ span: wide, endAt: follows ? undefined : on.instant(Math.max(Math.min(wide, on.length), end)) });
+    setLens({
+      span: wide,
+      endAt: follows ? undefined : on.instant(Math.max(Math.min(wide, on.length), end)),
+    });
   };
   const shown = useRef(show);
   useEffect(() => {
@@ -70,7 +78,11 @@ export function useGestures(ground: Ground, shownTime: ShownTime, setLens: (show
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<SVGSVGElement, unknown>) => {
         if (sourceEvent === null || sourceEvent === undefined) return;
         const { plot } = latest.current;
-        shown.current(latest.current, SPAN.first / transform.k, (((plot - transform.x) / transform.k) * SPAN.first) / plot);
+        shown.current(
+          latest.current,
+          SPAN.first / transform.k,
+          (((plot - transform.x) / transform.k) * SPAN.first) / plot,
+        );
       });
     tellPlace(svg);
     const element = selectElement(svg);

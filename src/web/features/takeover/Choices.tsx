@@ -11,7 +11,8 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
   const [text, setText] = useState('');
   const { commit, last } = asked.self;
   const index = Number(text);
-  const isPossible = text !== '' && Number.isInteger(index) && index >= commit && index <= last.index;
+  const isPossible =
+    text !== '' && Number.isInteger(index) && index >= commit && index <= last.index;
   return (
     <form
       className="takeover-index"

@@ -39,7 +39,13 @@ export function Game(): JSX.Element {
     <div className="takeover-game">
       <div className="choice" role="group" aria-label={words.grade}>
         {GRADES.map((each) => (
-          <button key={each} type="button" className="button" aria-pressed={each === grade} onClick={() => setGrade(each)}>
+          <button
+            key={each}
+            type="button"
+            className="button"
+            aria-pressed={each === grade}
+            onClick={() => setGrade(each)}
+          >
             {words.grades[each]}
           </button>
         ))}
@@ -47,13 +53,18 @@ export function Game(): JSX.Element {
       <p className="takeover-count">
         <label>
           {words.players}{' '}
-          <select value={players.length} onChange={({ target }) => setPlayers(Number(target.value))}>
+          <select
+            value={players.length}
+            onChange={({ target }) => setPlayers(Number(target.value))}
+          >
             {Array.from({ length: PLAYERS_MAX }, (_, i) => (
               <option key={i}>{i + 1}</option>
             ))}
           </select>
         </label>
-        {players.length === 1 && only !== undefined && only.answers > 0 && <span>{words.score(only.right, only.answers)}</span>}
+        {players.length === 1 && only !== undefined && only.answers > 0 && (
+          <span>{words.score(only.right, only.answers)}</span>
+        )}
       </p>
       {players.length > 1 && <Players />}
     </div>

@@ -12,12 +12,18 @@ const COLUMNS_MAX = 8;
 export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Element | undefined {
   const words = useTakeoverMessages();
   const member = useAppState((state) => state.takeover?.member);
-  const cells = useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ?? [];
+  const cells =
+    useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ??
+    [];
   if (asked.kind !== 'append' && asked.kind !== 'old-leader') return undefined;
   const sent = [asked.place, ...asked.entries].filter(({ index }) => index > 0);
   if (sent.length === 0) return undefined;
   const last = Math.max(asked.self.last.index, ...sent.map(({ index }) => index));
-  const first = Math.max(1, last - COLUMNS_MAX + 1, Math.min(asked.place.index, asked.self.last.index) - 1);
+  const first = Math.max(
+    1,
+    last - COLUMNS_MAX + 1,
+    Math.min(asked.place.index, asked.self.last.index) - 1,
+  );
   const columns = Array.from({ length: last - first + 1 }, (_, i) => first + i);
   const rows = [
     { name: asked.from, entries: sent },

@@ -13,7 +13,13 @@ import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeov
 import '#web/features/course/lesson.css';
 import '#web/features/takeover/takeover.css';
 
-function Asked({ asked, round }: { readonly asked: DecisionPrompt; readonly round: number }): JSX.Element {
+function Asked({
+  asked,
+  round,
+}: {
+  readonly asked: DecisionPrompt;
+  readonly round: number;
+}): JSX.Element {
   const words = useTakeoverMessages();
   const { grade, players, next } = useAppState((state) => state.game);
   const isAlone = useAppState((state) => state.lesson !== undefined) || players.length === 1;
@@ -48,7 +54,9 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
   const head = isRight ? words.right : chosen === undefined ? words.late(last) : words.wrong(last);
   return (
     <div className="takeover-verdict" data-state={isRight ? 'right' : 'wrong'}>
-      <p className="takeover-said">{chosen === undefined ? words.question(last.asked) : words.chosen(last.asked, chosen)}</p>
+      <p className="takeover-said">
+        {chosen === undefined ? words.question(last.asked) : words.chosen(last.asked, chosen)}
+      </p>
       <p>
         <strong>{head}</strong> {words.reason(last)}
       </p>
@@ -63,7 +71,9 @@ function Broken(): JSX.Element | undefined {
   const listed = useMessages().names;
   const { property } = useInspectMessages().safety;
   const safety = useAppState((state) => state.frame?.safety);
-  const names = (safety ?? []).flatMap((each) => (each.state === 'violated' ? [property(each.property).name] : []));
+  const names = (safety ?? []).flatMap((each) =>
+    each.state === 'violated' ? [property(each.property).name] : [],
+  );
   if (names.length === 0) return undefined;
   return (
     <p className="takeover-broken">
@@ -99,13 +109,19 @@ function GoOn(): JSX.Element {
 /** Nothing is asked now. */
 function Waiting({ member }: { readonly member: string }): JSX.Element | undefined {
   const words = useTakeoverMessages();
-  const life = useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.life);
+  const life = useAppState(
+    (state) => state.frame?.members.find(({ name }) => name === member)?.life,
+  );
   const isPlaying = useAppState((state) => state.frame?.playing === true);
   const isPast = useAppState((state) => state.frame?.looking === true);
   const isOver = useAppState((state) => state.lesson?.phase === 'standing');
   const isDown = life === 'dead' || life === 'crashed';
   if (isOver) return undefined;
-  return <p className="takeover-waits">{isPast ? words.past : isDown ? words.down(member) : isPlaying ? words.waits : words.paused}</p>;
+  return (
+    <p className="takeover-waits">
+      {isPast ? words.past : isDown ? words.down(member) : isPlaying ? words.waits : words.paused}
+    </p>
+  );
 }
 
 export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Element {

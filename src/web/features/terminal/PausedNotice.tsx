@@ -7,8 +7,13 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 export function PausedNotice({ name }: { readonly name: string }): JSX.Element | undefined {
   const words = useMessages().transport;
   const { play } = useActions();
-  const waits = useAppState(({ terminals, frame }) => screenOf(terminals, name).busy && frame?.playing === false && !frame.looking);
-  const member = useAppState(({ takeover }) => (takeover?.asked === undefined ? undefined : takeover.member));
+  const waits = useAppState(
+    ({ terminals, frame }) =>
+      screenOf(terminals, name).busy && frame?.playing === false && !frame.looking,
+  );
+  const member = useAppState(({ takeover }) =>
+    takeover?.asked === undefined ? undefined : takeover.member,
+  );
   if (!waits) return undefined;
   if (member !== undefined)
     return (

@@ -28,7 +28,12 @@ function Tabs(): JSX.Element {
   return (
     <>
       <h2 className="visually-hidden">{words.terminal.title}</h2>
-      <div className="terminal-tabs" role="tablist" aria-label={words.terminal.tabs} onKeyDown={onKeyDown}>
+      <div
+        className="terminal-tabs"
+        role="tablist"
+        aria-label={words.terminal.tabs}
+        onKeyDown={onKeyDown}
+      >
         {tabs.map(({ name, screen }, at) => (
           <button
             key={name}
@@ -74,7 +79,9 @@ function EndpointChoice(): JSX.Element | undefined {
           {name}
         </option>
       ))}
-      <option value={endpointsLine(members.map(({ clientUrl }) => clientUrl))}>{words.terminal.allMembers}</option>
+      <option value={endpointsLine(members.map(({ clientUrl }) => clientUrl))}>
+        {words.terminal.allMembers}
+      </option>
     </select>
   );
 }
@@ -90,7 +97,12 @@ export function Terminal(): JSX.Element {
       <header className="card-header terminal-header">
         <Tabs />
         {tabs.length < TABS_MAX && (
-          <button type="button" className="icon-button" aria-label={words.terminal.open} onClick={openTerminal}>
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={words.terminal.open}
+            onClick={openTerminal}
+          >
             +
           </button>
         )}
@@ -115,7 +127,11 @@ export function Terminal(): JSX.Element {
           <TerminalPane
             key={name}
             name={name}
-            title={tabs.length > 1 ? words.terminal.numbered(tabs.findIndex((tab) => tab.name === name) + 1) : undefined}
+            title={
+              tabs.length > 1
+                ? words.terminal.numbered(tabs.findIndex((tab) => tab.name === name) + 1)
+                : undefined
+            }
             focused={name === active}
           />
         ))}

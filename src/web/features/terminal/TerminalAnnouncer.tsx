@@ -19,12 +19,16 @@ const CHARACTERS_MAX = 400;
 /** Lines after a number, oldest first. */
 function linesSince({ blocks }: TerminalState, id: number): readonly TerminalLine[] {
   const from = blocks.findIndex((block) => (block.lines.at(-1)?.id ?? 0) >= id);
-  return from < 0 ? [] : blocks.slice(from).flatMap(({ lines }) => lines.filter((line) => line.id >= id));
+  return from < 0
+    ? []
+    : blocks.slice(from).flatMap(({ lines }) => lines.filter((line) => line.id >= id));
 }
 
 /** What is said of printed lines: all of a few, of many how many there are and the last. */
 function announcement(lines: readonly TerminalLine[], words: LocaleMessages): string {
-  const printed = lines.filter(({ kind, text }) => (kind === 'output' || kind === 'error') && text.trim() !== '');
+  const printed = lines.filter(
+    ({ kind, text }) => (kind === 'output' || kind === 'error') && text.trim() !== '',
+  );
   const last = printed.at(-1)?.text ?? '';
   const text = printed.map((line) => line.text).join('\n');
   if (printed.length <= LINES_MAX && text.length <= CHARACTERS_MAX) return text;

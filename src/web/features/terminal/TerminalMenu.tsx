@@ -29,9 +29,15 @@ function useEntries(chooseFile: () => void): readonly Entry[] {
   return [
     ...(tabs.length > 1 ? [several] : []),
     { text: words.load, act: chooseFile },
-    { text: words.save, disabled: empty, act: () => saveFile('terminal.txt', `${transcript(active)}\n`) },
+    {
+      text: words.save,
+      disabled: empty,
+      act: () => saveFile('terminal.txt', `${transcript(active)}\n`),
+    },
     { text: words.clear, key: 'Ctrl-L', disabled: empty, act: () => clearTerminal(active) },
-    ...(active === MAIN_TERMINAL ? [] : [{ text: words.close(at), act: () => closeTerminal(active) }]),
+    ...(active === MAIN_TERMINAL
+      ? []
+      : [{ text: words.close(at), act: () => closeTerminal(active) }]),
   ];
 }
 

@@ -12,10 +12,18 @@ import { TerminalAnnouncer } from '#web/features/terminal/TerminalAnnouncer.tsx'
 import { useTyping, type Typing } from '#web/features/terminal/use-typing.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-function Line({ line, clicked }: { readonly line: TerminalLine; readonly clicked: string }): JSX.Element {
+function Line({
+  line,
+  clicked,
+}: {
+  readonly line: TerminalLine;
+  readonly clicked: string;
+}): JSX.Element {
   if (line.kind === 'output' || line.kind === 'error')
     return (
-      <div className={`tline tline-${line.kind}${/^[+|]| {2}/.test(line.text) ? ' tline-table' : ''}`}>
+      <div
+        className={`tline tline-${line.kind}${/^[+|]| {2}/.test(line.text) ? ' tline-table' : ''}`}
+      >
         {line.text === '' ? ' ' : line.text}
       </div>
     );
@@ -29,7 +37,13 @@ function Line({ line, clicked }: { readonly line: TerminalLine; readonly clicked
 }
 
 /** Lines that do not change any more; what is out of sight is not laid out. */
-const Block = memo(function Block({ block, clicked }: { readonly block: TerminalBlock; readonly clicked: string }): JSX.Element {
+const Block = memo(function Block({
+  block,
+  clicked,
+}: {
+  readonly block: TerminalBlock;
+  readonly clicked: string;
+}): JSX.Element {
   return (
     <div className="terminal-block">
       {block.lines.map((line) => (
@@ -99,7 +113,9 @@ interface PromptLineInput {
 function PromptLine({ name, focused, label, typing, input }: PromptLineInput): JSX.Element {
   const words = useMessages();
   const busy = useAppState((state) => screenOf(state.terminals, name).busy);
-  const prompt = useAppState((state) => (screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt));
+  const prompt = useAppState((state) =>
+    screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt,
+  );
   const split = useAppState((state) => state.terminals.split);
   useEffect(() => {
     // On a phone the focus would bring up a keyboard over what the visitor looks at.
@@ -169,13 +185,20 @@ export function TerminalPane({
         className="terminal-body"
         ref={scroller}
         onClick={() => {
-          if (window.getSelection()?.isCollapsed ?? true) input.current?.focus({ preventScroll: true });
+          if (window.getSelection()?.isCollapsed ?? true)
+            input.current?.focus({ preventScroll: true });
         }}
       >
         <Scrollback blocks={blocks} label={named(words.terminal.output)} />
         <SilentMember name={name} />
         <PausedNotice name={name} />
-        <PromptLine name={name} focused={focused} label={named(words.terminal.input)} typing={typing} input={input} />
+        <PromptLine
+          name={name}
+          focused={focused}
+          label={named(words.terminal.input)}
+          typing={typing}
+          input={input}
+        />
       </div>
       {narrow && focused && <KeyBar onPress={typing.press} />}
       <TerminalAnnouncer name={name} />

@@ -53,7 +53,8 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
   const [back, setBack] = useState(0);
   const [search, setSearch] = useState<Search>();
   const [choices, setChoices] = useState<readonly string[]>([]);
-  const typed = (): readonly string[] => screenOf(playground.store.getState().terminals, terminal).typed;
+  const typed = (): readonly string[] =>
+    screenOf(playground.store.getState().terminals, terminal).typed;
   const set = (text: string): void => {
     setText(text);
     setChoices([]);
@@ -83,7 +84,12 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
     if (only === undefined || input.current?.value !== value) return;
     const start = words.length === 1 ? only : commonStart(words);
     const rest = value.slice(cursor);
-    setText(value.slice(0, from) + start + (words.length === 1 && !/[/=]$/.test(only) && !rest.startsWith(' ') ? ' ' : '') + rest);
+    setText(
+      value.slice(0, from) +
+        start +
+        (words.length === 1 && !/[/=]$/.test(only) && !rest.startsWith(' ') ? ' ' : '') +
+        rest,
+    );
     setChoices(words.length === 1 ? [] : words);
   };
   const enter = (): void => {
@@ -139,7 +145,8 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
       else if (event.key === 'ArrowUp') recall(back + 1);
       else if (event.key === 'ArrowDown') recall(back - 1);
       // An empty line leaves Tab to the page: the keyboard must be able to go on.
-      else if (event.key === 'Tab' && !event.shiftKey && value !== '') void tab(event.currentTarget.selectionStart ?? value.length);
+      else if (event.key === 'Tab' && !event.shiftKey && value !== '')
+        void tab(event.currentTarget.selectionStart ?? value.length);
       else return;
       event.preventDefault();
     },

@@ -19,22 +19,42 @@ function inTreeOrder(
     .flatMap((branch) => [{ branch, depth }, ...inTreeOrder(branches, branch.id, depth + 1)]);
 }
 
-function BranchRow({ branch, depth }: { readonly branch: BranchView; readonly depth: number }): JSX.Element {
+function BranchRow({
+  branch,
+  depth,
+}: {
+  readonly branch: BranchView;
+  readonly depth: number;
+}): JSX.Element {
   const words = useMessages();
   const { goToBranch, renameBranch, deleteBranch, showComparison } = useActions();
   const title = words.branches.name(branch.id, branch.name);
   return (
-    <li className="branch" style={{ marginInlineStart: `${Math.min(depth, 6) * 18}px` }} aria-current={branch.current}>
+    <li
+      className="branch"
+      style={{ marginInlineStart: `${Math.min(depth, 6) * 18}px` }}
+      aria-current={branch.current}
+    >
       <div>
-        <strong>{title}</strong> <span className="quiet">{words.branches.span(branch.forkedAt, branch.head)}</span>
+        <strong>{title}</strong>{' '}
+        <span className="quiet">{words.branches.span(branch.forkedAt, branch.head)}</span>
       </div>
       <div className="branch-actions">
-        <NameField label={words.branches.rename} name={branch.name} onName={(name) => renameBranch(branch.id, name)} />
+        <NameField
+          label={words.branches.rename}
+          name={branch.name}
+          onName={(name) => renameBranch(branch.id, name)}
+        />
         {branch.current ? (
           <span className="here">{words.branches.here}</span>
         ) : (
           <>
-            <button type="button" className="button" aria-label={`${words.branches.go}: ${title}`} onClick={() => goToBranch(branch.id)}>
+            <button
+              type="button"
+              className="button"
+              aria-label={`${words.branches.go}: ${title}`}
+              onClick={() => goToBranch(branch.id)}
+            >
               {words.branches.go}
             </button>
             <button

@@ -4,7 +4,13 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
-import type { BranchComparison, ComparedMember, Difference, MemberComparison, TraceLine } from '#protocol/branch-comparison.ts';
+import type {
+  BranchComparison,
+  ComparedMember,
+  Difference,
+  MemberComparison,
+  TraceLine,
+} from '#protocol/branch-comparison.ts';
 import type { BranchView } from '#protocol/controller.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -24,13 +30,25 @@ function Lanes({
   const words = useMessages();
   const [a, b] = pair;
   const { divergence } = comparison;
-  const parting = divergence === undefined ? undefined : Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity);
+  const parting =
+    divergence === undefined
+      ? undefined
+      : Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity);
   const scene = branchLanes(
-    { heads: [a.head, b.head], forkedAt: Math.min(parting ?? Infinity, Math.max(a.forkedAt, b.forkedAt)), parting },
+    {
+      heads: [a.head, b.head],
+      forkedAt: Math.min(parting ?? Infinity, Math.max(a.forkedAt, b.forkedAt)),
+      parting,
+    },
     WIDTH,
   );
   return (
-    <svg className="branch-lanes" viewBox={`0 0 ${scene.width} ${scene.height}`} role="img" aria-label={words.compare.drawing}>
+    <svg
+      className="branch-lanes"
+      viewBox={`0 0 ${scene.width} ${scene.height}`}
+      role="img"
+      aria-label={words.compare.drawing}
+    >
       <path className="lane-common" d={`M${scene.left} ${scene.common.y}H${scene.common.x}`} />
       {scene.lanes.map((lane, at) => (
         <g key={lane.y}>
@@ -41,7 +59,9 @@ function Lanes({
           </text>
         </g>
       ))}
-      {scene.parting !== undefined && <path className="lane-parting" d={`M${scene.parting} 8V${scene.height - 8}`} />}
+      {scene.parting !== undefined && (
+        <path className="lane-parting" d={`M${scene.parting} 8V${scene.height - 8}`} />
+      )}
     </svg>
   );
 }
@@ -59,7 +79,13 @@ function Event({ line }: { readonly line: TraceLine | undefined }): JSX.Element 
 
 const ROWS = ['alive', 'role', 'term', 'commit', 'applied', 'lastIndex', 'revision'] as const;
 
-function Differences({ title, list }: { readonly title: string; readonly list: readonly Difference[] }): JSX.Element | undefined {
+function Differences({
+  title,
+  list,
+}: {
+  readonly title: string;
+  readonly list: readonly Difference[];
+}): JSX.Element | undefined {
   const words = useMessages();
   if (list.length === 0) return undefined;
   return (
@@ -84,13 +110,24 @@ function Differences({ title, list }: { readonly title: string; readonly list: r
 const isEqual = ({ a, b, entriesCount, keysCount }: MemberComparison): boolean =>
   entriesCount + keysCount === 0 && ROWS.every((row) => a?.[row] === b?.[row]);
 
-function MemberPart({ compared, names }: { readonly compared: MemberComparison; readonly names: readonly [string, string] }): JSX.Element {
+function MemberPart({
+  compared,
+  names,
+}: {
+  readonly compared: MemberComparison;
+  readonly names: readonly [string, string];
+}): JSX.Element {
   const words = useMessages();
   const text = (member: ComparedMember | undefined, row: (typeof ROWS)[number]): string => {
     if (member === undefined) return words.compare.none;
     const value = member[row];
-    if (row === 'role') return Object.entries(words.roles).find(([role]) => role === value)?.[1] ?? String(value);
-    return typeof value === 'boolean' ? (value ? words.compare.yes : words.compare.no) : String(value);
+    if (row === 'role')
+      return Object.entries(words.roles).find(([role]) => role === value)?.[1] ?? String(value);
+    return typeof value === 'boolean'
+      ? value
+        ? words.compare.yes
+        : words.compare.no
+      : String(value);
   };
   return (
     <section>
@@ -103,7 +140,8 @@ function MemberPart({ compared, names }: { readonly compared: MemberComparison; 
             return (
               <tr key={row} className={a === b ? undefined : 'compare-differs'}>
                 <th scope="row">
-                  {words.compare.rows[row]} {a !== b && <span title={words.compare.differs}>≠</span>}
+                  {words.compare.rows[row]}{' '}
+                  {a !== b && <span title={words.compare.differs}>≠</span>}
                 </th>
                 <td>{a}</td>
                 <td>{b}</td>
@@ -129,7 +167,10 @@ function Found({
   const { divergence, at, members } = comparison;
   const alike = members.filter(isEqual);
   const differing = members.filter((compared) => !isEqual(compared));
-  const names = [words.branches.name(pair[0].id, pair[0].name), words.branches.name(pair[1].id, pair[1].name)] as const;
+  const names = [
+    words.branches.name(pair[0].id, pair[0].name),
+    words.branches.name(pair[1].id, pair[1].name),
+  ] as const;
   return (
     <>
       <Lanes pair={pair} comparison={comparison} />
@@ -137,7 +178,11 @@ function Found({
         <p>{words.compare.same(at)}</p>
       ) : (
         <section>
-          <p>{words.compare.parted(Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity))}</p>
+          <p>
+            {words.compare.parted(
+              Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity),
+            )}
+          </p>
           <div className="compare-columns">
             <div>
               <h3>{names[0]}</h3>
@@ -155,7 +200,9 @@ function Found({
       {differing.map((compared) => (
         <MemberPart key={compared.member} compared={compared} names={names} />
       ))}
-      {differing.length > 0 && alike.length > 0 && <p>{words.compare.alike(alike.map(({ member }) => member))}</p>}
+      {differing.length > 0 && alike.length > 0 && (
+        <p>{words.compare.alike(alike.map(({ member }) => member))}</p>
+      )}
     </>
   );
 }

@@ -8,7 +8,8 @@ import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RATES } from '#web/shared/commands/page-commands.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-const speedValue = (pace: PlaybackSpeed): string => (pace.type === 'fixed' ? String(pace.rate) : pace.type);
+const speedValue = (pace: PlaybackSpeed): string =>
+  pace.type === 'fixed' ? String(pace.rate) : pace.type;
 
 function speedOf(value: string): PlaybackSpeed {
   if (value === 'adaptive' || value === 'fastest') return { type: value };
@@ -24,7 +25,12 @@ function Buttons(): JSX.Element {
   const { prefer } = useActions();
   return (
     <div className="transport-buttons">
-      <CommandButton id="stepBack" className="round" aria-label={words.transport.stepBack} disabled={!ready}>
+      <CommandButton
+        id="stepBack"
+        className="round"
+        aria-label={words.transport.stepBack}
+        disabled={!ready}
+      >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
           <path d="M5.5 -6L-2.5 0L5.5 6ZM-3.5 -6H-6V6H-3.5Z" />
         </svg>
@@ -39,7 +45,12 @@ function Buttons(): JSX.Element {
           <path d={playing ? 'M-5 -6H-1.5V6H-5ZM1.5 -6H5V6H1.5Z' : 'M-4 -6.5L7 0L-4 6.5Z'} />
         </svg>
       </CommandButton>
-      <CommandButton id="step" className="round" aria-label={words.transport.step} disabled={!ready}>
+      <CommandButton
+        id="step"
+        className="round"
+        aria-label={words.transport.step}
+        disabled={!ready}
+      >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
           <path d="M-5.5 -6L2.5 0L-5.5 6ZM3.5 -6H6V6H3.5Z" />
         </svg>
@@ -68,7 +79,8 @@ function SpeedChoice(): JSX.Element {
   const pace = useAppState((state) => state.frame?.pace);
   const { setSpeed } = useActions();
   const value = speedValue(pace ?? { type: 'adaptive' });
-  const known = value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
+  const known =
+    value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
   return (
     <label className="speed">
       <span>{words.transport.pace}</span>

@@ -3,7 +3,11 @@
 import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
 import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
 import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
-import { litInstants, timelineInstantAt, timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import {
+  litInstants,
+  timelineInstantAt,
+  timelineScene,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
@@ -26,12 +30,18 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const now = useNow(true);
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
-  const scene = useMemo(() => timelineScene(tape, now, width, head, since), [tape, now, width, head, since]);
+  const scene = useMemo(
+    () => timelineScene(tape, now, width, head, since),
+    [tape, now, width, head, since],
+  );
   const instants = useAppState((state) => state.related.instants);
   const lit = useMemo(() => litInstants(instants, head, now, width), [instants, now, width, head]);
   const answer = useAppState((state) => state.decided?.answer);
   const decided = useMemo(
-    () => (answer?.type === 'decided' ? decidedScene(answer, { head, now, width }, TIMELINE_ROWS) : undefined),
+    () =>
+      answer?.type === 'decided'
+        ? decidedScene(answer, { head, now, width }, TIMELINE_ROWS)
+        : undefined,
     [answer, head, now, width],
   );
   // While it is dragged the tape keeps the stretch of time that it showed when the drag began.
@@ -84,7 +94,13 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
         drag.current = undefined;
       }}
     >
-      <TimelineDrawing scene={scene} words={words} time={words.transport.now(now)} lit={lit} decided={decided} />
+      <TimelineDrawing
+        scene={scene}
+        words={words}
+        time={words.transport.now(now)}
+        lit={lit}
+        decided={decided}
+      />
     </div>
   );
 }

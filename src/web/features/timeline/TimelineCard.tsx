@@ -17,15 +17,21 @@ function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
   const words = useMessages();
   const branches = useAppState((state) => state.branches);
   const bookmarks = useAppState((state) => state.bookmarks);
-  const now = useAppState(({ frame }) => Math.floor((frame?.now ?? 0) / STRIP_MICROS) * STRIP_MICROS);
-  const head = useAppState(({ frame }) => Math.floor((frame?.head ?? 0) / STRIP_MICROS) * STRIP_MICROS);
+  const now = useAppState(
+    ({ frame }) => Math.floor((frame?.now ?? 0) / STRIP_MICROS) * STRIP_MICROS,
+  );
+  const head = useAppState(
+    ({ frame }) => Math.floor((frame?.head ?? 0) / STRIP_MICROS) * STRIP_MICROS,
+  );
   const { seek, goToBranch } = useActions();
   const strip = useMemo(
     () => timelineStrip(branches, bookmarks, { now, head: Math.max(now, head), width }),
     [branches, bookmarks, now, head, width],
   );
   if (strip.height === 0) return undefined;
-  return <TimelineStripDrawing strip={strip} words={words} onBookmark={seek} onBranch={goToBranch} />;
+  return (
+    <TimelineStripDrawing strip={strip} words={words} onBookmark={seek} onBranch={goToBranch} />
+  );
 }
 
 export function TimelineCard(): JSX.Element {

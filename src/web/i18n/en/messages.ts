@@ -29,7 +29,12 @@ const ROLES: Readonly<Record<MemberRole, string>> = {
   leader: 'leader',
 };
 
-const LIVES: Readonly<Record<ProcessStatus, string>> = { up: 'up', frozen: 'frozen', dead: 'down', crashed: 'crashed' };
+const LIVES: Readonly<Record<ProcessStatus, string>> = {
+  up: 'up',
+  frozen: 'frozen',
+  dead: 'down',
+  crashed: 'crashed',
+};
 
 const KINDS: Readonly<Record<MessageView['kind'], string>> = {
   append: 'append',
@@ -56,7 +61,8 @@ const KINDS: Readonly<Record<MessageView['kind'], string>> = {
 /** The run came back, and another version of the engine had played it. */
 const OLDER = {
   'goes-on': 'An earlier version of this page started the run, and this one continues it.',
-  'played-again': 'An earlier version of this page started the run, and this one has replayed its commands.',
+  'played-again':
+    'An earlier version of this page started the run, and this one has replayed its commands.',
 };
 
 const RESULTS = {
@@ -73,7 +79,8 @@ export const english = {
   loading: 'Starting a cluster in this tab.',
   slowStart: 'The cluster is taking a long time to start. Keep waiting, or try again.',
   tryAgain: 'Try again',
-  run: (nodes: number, seed: number): string => `${nodes === 1 ? '1 member' : `${nodes} members`} · seed ${seed} · `,
+  run: (nodes: number, seed: number): string =>
+    `${nodes === 1 ? '1 member' : `${nodes} members`} · seed ${seed} · `,
   release: (profile: string): string => `etcd ${profile}`,
   otherRelease: 'New cluster with another etcd version',
   headline: (situation: ClusterSummary): RichText => englishHeadline(situation),
@@ -86,7 +93,8 @@ export const english = {
   /** What stands between who acts and what is said of it: a space, where the language has one. */
   space: (_actor: string, _text: string): string => ' ',
   /** Sentences one after the other, as they are read aloud. */
-  spoken: (sentences: readonly string[]): string => sentences.map((sentence) => `${sentence}.`).join(' '),
+  spoken: (sentences: readonly string[]): string =>
+    sentences.map((sentence) => `${sentence}.`).join(' '),
   told: englishTold,
   glossary: { title: 'Words', of: englishGlossary },
   hints: englishHints,
@@ -112,7 +120,8 @@ export const english = {
     title: 'Stage',
     ring: 'Members and messages',
     term: 'term',
-    member: (name: string, role: string, term: number, life: string): string => `${name}, ${role}, term ${term}, ${life}`,
+    member: (name: string, role: string, term: number, life: string): string =>
+      `${name}, ${role}, term ${term}, ${life}`,
     down: (name: string, life: string): string => `${name}, ${life}`,
     learner: 'learner',
     withoutQuorum: 'leader, without a quorum',
@@ -129,7 +138,8 @@ export const english = {
       armed: (point: string): string => `dies at ${point}`,
     },
     everyLink: (note: string): string => `every link: ${note}`,
-    bundle: (count: number, from: string, to: string): string => `${count} messages from ${from} to ${to}`,
+    bundle: (count: number, from: string, to: string): string =>
+      `${count} messages from ${from} to ${to}`,
     clientLabel: (name: string, activity: string | undefined): string =>
       activity === undefined ? `${name}, a client` : `${name}, a client: ${activity}`,
     timeout: (micros: number): string => `times out in ${durationText(micros)}`,
@@ -173,7 +183,9 @@ export const english = {
     cancel: 'Cancel',
     chooseSides: 'Choose the members to cut off from the rest.',
     chosen: (names: readonly string[]): string =>
-      names.length === 0 ? 'Choose the members to cut off from the rest.' : `${englishList(names)} | the rest`,
+      names.length === 0
+        ? 'Choose the members to cut off from the rest.'
+        : `${englishList(names)} | the rest`,
     lastCommand: 'Last command',
     next: 'What to do next',
     start: 'Start',
@@ -188,7 +200,12 @@ export const english = {
     pause: 'Pause',
     step: 'Step',
     stepSize: 'Step size',
-    stepSizes: { event: 'one event', message: 'one message', state: 'one state change', term: 'one term' },
+    stepSizes: {
+      event: 'one event',
+      message: 'one message',
+      state: 'one state change',
+      term: 'one term',
+    },
     pace: 'Pace',
     adaptive: 'automatic',
     fastest: 'as fast as possible',
@@ -217,23 +234,33 @@ export const english = {
     stepBack: 'Step back',
     scrub: 'Go to a moment of the run',
     forgotten: 'history starts here',
-    forgottenExplained: 'Only the recent part of a long run is kept in memory. A saved run or a link still has all of it.',
+    forgottenExplained:
+      'Only the recent part of a long run is kept in memory. A saved run or a link still has all of it.',
     scrubHint: 'Drag to go back in time',
-    past: (now: number, head: number): string => `The past: ${formatTime(now)} s of ${formatTime(head)} s.`,
+    past: (now: number, head: number): string =>
+      `The past: ${formatTime(now)} s of ${formatTime(head)} s.`,
     pastHint: 'Run to replay it, or change something to start a branch.',
     present: 'Back to the present',
   },
   spaceTime: {
     title: 'Space-time diagram',
     time: 'Space-time',
-    label: (from: number, to: number): string => `Space-time diagram from ${formatTime(from)} s to ${formatTime(to)} s`,
+    label: (from: number, to: number): string =>
+      `Space-time diagram from ${formatTime(from)} s to ${formatTime(to)} s`,
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
     quiet: (micros: number): string => durationText(micros),
     applied: (index: number): string => `applied up to ${index}`,
     /** What a member was for a while. */
     stood: (role: string, term: string): string => `${role}, ${term}`,
-    flight: (kind: string, from: string, to: string, sent: number, ended: number | undefined, label: string): string =>
+    flight: (
+      kind: string,
+      from: string,
+      to: string,
+      sent: number,
+      ended: number | undefined,
+      label: string,
+    ): string =>
       `${kind}${label === '' ? '' : ` (${label})`} from ${from} to ${to}, ${formatTime(sent)} s${ended === undefined ? '' : ` to ${formatTime(ended)} s`}`,
   },
   files: englishFiles,
@@ -248,7 +275,8 @@ export const english = {
     open: (count: number): string => (count === 1 ? '1 branch' : `${count} branches`),
     explained: 'Changing anything in the past starts a new branch. The run as it was is kept.',
     name: (id: number, name: string): string => (name === '' ? `Branch ${id}` : name),
-    span: (forkedAt: number, head: number): string => `from ${formatTime(forkedAt)} s to ${formatTime(head)} s`,
+    span: (forkedAt: number, head: number): string =>
+      `from ${formatTime(forkedAt)} s to ${formatTime(head)} s`,
     here: 'you are here',
     go: 'Go there',
     rename: 'Name',
@@ -260,7 +288,8 @@ export const english = {
     leaderKnows: (leader: string): string => `● match ▸ next, as ${leader} knows them`,
     bootstrap: 'bootstrap',
     compacted: 'compacted',
-    cell: (index: number, term: number, label: string): string => `index ${index}, term ${term}, ${label}`,
+    cell: (index: number, term: number, label: string): string =>
+      `index ${index}, term ${term}, ${label}`,
     committed: 'committed',
     uncommitted: 'not committed',
     applied: 'applied',
@@ -295,7 +324,13 @@ export const english = {
     search: 'Search',
     about: 'About',
     everyone: 'everyone',
-    groups: { all: 'everything', election: 'elections', log: 'the log', request: 'requests', fault: 'faults' },
+    groups: {
+      all: 'everything',
+      election: 'elections',
+      log: 'the log',
+      request: 'requests',
+      fault: 'faults',
+    },
     noMatch: 'No events match. Clear the search or the filters.',
     cause: 'a cause',
     effect: 'an effect',
@@ -319,12 +354,16 @@ export const english = {
     peer: 'Peer URL',
     runs: 'Runs',
     timer: 'Election timer',
-    timerText: (left: number, ticks: number): string => `${durationText(Math.max(0, left))} left of ${ticks} ticks`,
+    timerText: (left: number, ticks: number): string =>
+      `${durationText(Math.max(0, left))} left of ${ticks} ticks`,
     none: '–',
     progress: 'What it knows of the others',
     peerName: 'Member',
     state: 'State',
-    states: { probe: 'probe', replicate: 'replicate', snapshot: 'snapshot' } satisfies Record<PeerProgress['state'], string>,
+    states: { probe: 'probe', replicate: 'replicate', snapshot: 'snapshot' } satisfies Record<
+      PeerProgress['state'],
+      string
+    >,
     match: 'Match',
     next: 'Next',
     inflight: 'In flight',
@@ -378,7 +417,14 @@ export const english = {
     talkTo: (member: string): string => `Talk to ${member}`,
     searching: (text: string): string => `(history search) ${text}`,
     keyBar: 'Terminal keys',
-    keys: { tab: 'Complete (Tab)', interrupt: 'Interrupt (Ctrl-C)', up: 'Previous line', down: 'Next line', left: 'Left', right: 'Right' },
+    keys: {
+      tab: 'Complete (Tab)',
+      interrupt: 'Interrupt (Ctrl-C)',
+      up: 'Previous line',
+      down: 'Next line',
+      left: 'Left',
+      right: 'Right',
+    },
     voice: 'What the terminal prints',
     manyLines: (count: number, last: string): string => `${count} more lines, the last: ${last}`,
   },
@@ -424,19 +470,25 @@ export const english = {
       }
     },
     startOver: 'Start over',
-    bringBack: (back: boolean): string => (back ? 'Go to the other cluster' : 'Bring the earlier cluster back'),
+    bringBack: (back: boolean): string =>
+      back ? 'Go to the other cluster' : 'Bring the earlier cluster back',
     goBackTo: (branch: number): string => `Go to branch ${branch}`,
     copyReport: 'Copy the report',
     copySensitiveReport: 'Copy the report (contains credentials or real data)',
     copied: 'Copied',
     dismiss: 'Dismiss',
-    update: 'A newer version of this page is here. Reload to use it: your cluster will be where you left it.',
+    update:
+      'A newer version of this page is here. Reload to use it: your cluster will be where you left it.',
     reload: 'Reload',
     badParameter: {
-      lesson: (_name: string, value: string): string => `The link names a lesson that does not exist: “${value}”.`,
-      step: (name: string, value: string): string => `The link names a lesson step that does not exist: “${name}=${value}”.`,
-      port: (name: string, value: string): string => `The link has an invalid port, which was ignored: “${name}=${value}”.`,
-      unknown: (name: string, value: string): string => `The link has an unknown parameter, which was ignored: “${name}=${value}”.`,
+      lesson: (_name: string, value: string): string =>
+        `The link names a lesson that does not exist: “${value}”.`,
+      step: (name: string, value: string): string =>
+        `The link names a lesson step that does not exist: “${name}=${value}”.`,
+      port: (name: string, value: string): string =>
+        `The link has an invalid port, which was ignored: “${name}=${value}”.`,
+      unknown: (name: string, value: string): string =>
+        `The link has an unknown parameter, which was ignored: “${name}=${value}”.`,
     },
     browse: { course: 'Show all lessons', scenarios: 'Show all scenarios' },
     openFailed: (reason: string): string => `The cluster could not be started: ${reason}`,
@@ -463,7 +515,10 @@ export const english = {
       'The cluster, settings, course progress, history of real clusters and offline copy that this page keeps in your browser.',
     deleteConfirm: 'Really delete?',
     close: 'Close',
-    storage: { browser: 'Nobody else can read them.', memory: 'The current cluster is in memory only.' },
+    storage: {
+      browser: 'Nobody else can read them.',
+      memory: 'The current cluster is in memory only.',
+    },
   },
 };
 

@@ -25,7 +25,8 @@ const OLDER = {
 };
 
 const RESULTS = {
-  'no-storage': '浏览器的存储拒绝访问或没有响应：这个集群只在内存中，刷新后会丢失从现在起发生的一切。',
+  'no-storage':
+    '浏览器的存储拒绝访问或没有响应：这个集群只在内存中，刷新后会丢失从现在起发生的一切。',
   'second-tab': '另一个标签页正在使用保存的集群。本页另有一个集群，不会保存。',
 } as const;
 
@@ -110,7 +111,8 @@ export const chinese: LocaleMessages = {
     },
     everyLink: (note) => `所有链路：${note}`,
     bundle: (count, from, to) => `${count} 条消息，从 ${from} 到 ${to}`,
-    clientLabel: (name, activity) => (activity === undefined ? `${name}，客户端` : `${name}，客户端：${activity}`),
+    clientLabel: (name, activity) =>
+      activity === undefined ? `${name}，客户端` : `${name}，客户端：${activity}`,
     timeout: (micros) => `${durationText(micros)} 后超时`,
     message: (kind, from, to) => `${kind}，从 ${from} 到 ${to}`,
     cut: '切断',
@@ -151,7 +153,8 @@ export const chinese: LocaleMessages = {
     cutHere: '就这样切断',
     cancel: '取消',
     chooseSides: '选择要与其余成员切断的成员。',
-    chosen: (names) => (names.length === 0 ? '选择要与其余成员切断的成员。' : `${chineseList(names)} | 其余成员`),
+    chosen: (names) =>
+      names.length === 0 ? '选择要与其余成员切断的成员。' : `${chineseList(names)} | 其余成员`,
     lastCommand: '上一条命令',
     next: '下一步',
     start: '开始',
@@ -354,7 +357,14 @@ export const chinese: LocaleMessages = {
     talkTo: (member) => `改连 ${member}`,
     searching: (text) => `（搜索历史）${text}`,
     keyBar: '终端按键',
-    keys: { tab: '补全（Tab）', interrupt: '中断（Ctrl-C）', up: '上一行', down: '下一行', left: '左移', right: '右移' },
+    keys: {
+      tab: '补全（Tab）',
+      interrupt: '中断（Ctrl-C）',
+      up: '上一行',
+      down: '下一行',
+      left: '左移',
+      right: '右移',
+    },
     voice: '终端的输出',
     manyLines: (count, last) => `又有 ${count} 行，最后一行：${last}`,
   },
@@ -390,7 +400,9 @@ export const chinese: LocaleMessages = {
         case 'undone':
           return `${chineseControls.undone(notice.line)}原来的运行保留为分支 ${notice.left}。`;
         case 'replaced':
-          return notice.back ? '先前的集群已恢复到你离开时的样子；时间静止。' : '这个集群取代了你原来的集群。用“撤销”也可以恢复它。';
+          return notice.back
+            ? '先前的集群已恢复到你离开时的样子；时间静止。'
+            : '这个集群取代了你原来的集群。用“撤销”也可以恢复它。';
         case 'clients-wait':
           return '本机上的程序正在等待这个集群的响应。请回到现在，让时间继续。';
         case 'engine-failed':

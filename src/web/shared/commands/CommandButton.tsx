@@ -10,7 +10,12 @@ interface CommandButtonProps extends Omit<ComponentProps<'button'>, 'id'> {
   readonly showsKey?: boolean;
 }
 
-export function CommandButton({ id, showsKey = false, children, ...rest }: CommandButtonProps): JSX.Element {
+export function CommandButton({
+  id,
+  showsKey = false,
+  children,
+  ...rest
+}: CommandButtonProps): JSX.Element {
   const { playground } = usePage();
   const { key } = COMMANDS[id];
   return (

@@ -35,7 +35,11 @@ function otherSpeed(pace: PlaybackSpeed | undefined, step: 1 | -1): PlaybackSpee
   if (pace?.type === 'fastest') return step < 0 ? { type: 'fixed', rate: RATES.at(-1) ?? 1 } : pace;
   const rate = pace?.type === 'fixed' ? pace.rate : 1 / 50;
   const next = step > 0 ? RATES.find((each) => each > rate) : RATES.findLast((each) => each < rate);
-  return next === undefined ? (step > 0 ? { type: 'fastest' } : { type: 'fixed', rate: RATES[0] }) : { type: 'fixed', rate: next };
+  return next === undefined
+    ? step > 0
+      ? { type: 'fastest' }
+      : { type: 'fixed', rate: RATES[0] }
+    : { type: 'fixed', rate: next };
 }
 
 const changeSpeed = (key: string, step: 1 | -1): Declared => ({
@@ -46,8 +50,13 @@ const dialog = (name: NonNullable<PlaygroundState['dialog']>, key?: string): Dec
   key,
   run: ({ actions }) => actions.show(name),
 });
-const tab = (railTab: SidePanelTab): Declared => ({ run: ({ actions }) => actions.prefer({ rail: true, railTab }) });
-const panel = (name: Panel, key: string): Declared => ({ key, run: (playground) => togglePanel(playground, name) });
+const tab = (railTab: SidePanelTab): Declared => ({
+  run: ({ actions }) => actions.prefer({ rail: true, railTab }),
+});
+const panel = (name: Panel, key: string): Declared => ({
+  key,
+  run: (playground) => togglePanel(playground, name),
+});
 const several = ({ frame }: PlaygroundState): boolean => (frame?.members.length ?? 0) > 1;
 
 /** Something that is done to the chosen member. */
@@ -55,7 +64,9 @@ function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
   /** Of the two, what can be done now, and to whom. */
   const possible = (state: PlaygroundState): readonly [MemberVerb, string] | undefined => {
     const member = state.frame?.members.find(({ name }) => name === selectedMember(state.selected));
-    const found = [verb, instead ?? verb].find((each) => member !== undefined && MEMBER_VERBS[each].can(member, !several(state)));
+    const found = [verb, instead ?? verb].find(
+      (each) => member !== undefined && MEMBER_VERBS[each].can(member, !several(state)),
+    );
     return member === undefined || found === undefined ? undefined : [found, member.name];
   };
   return {
@@ -77,7 +88,10 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
   play: { key: 'Space', run: ({ actions }) => actions.playOrPause() },
   step: { key: '.', run: ({ actions }) => actions.step() },
   stepBack: { key: ',', run: ({ actions }) => actions.stepBack() },
-  present: { key: 'End', run: ({ store, actions }) => actions.seek(store.getState().frame?.head ?? 0) },
+  present: {
+    key: 'End',
+    run: ({ store, actions }) => actions.seek(store.getState().frame?.head ?? 0),
+  },
   start: { key: 'Home', run: ({ actions }) => actions.seek(0) },
   slower: changeSpeed('[', -1),
   faster: changeSpeed(']', 1),
@@ -106,12 +120,22 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
   isolate: toChosen('isolate'),
   sides: { key: 'p', can: several, run: ({ actions }) => actions.chooseSides() },
   heal: { key: 'h', run: ({ actions }) => actions.heal() },
-  request: { key: 'n', run: ({ store, actions }) => actions.prefer({ request: !store.getState().preferences.request }) },
+  request: {
+    key: 'n',
+    run: ({ store, actions }) => actions.prefer({ request: !store.getState().preferences.request }),
+  },
   view: {
     key: 'v',
-    run: ({ store, actions }) => actions.prefer({ stage: store.getState().preferences.stage === 'ring' ? 'time' : 'ring', table: false }),
+    run: ({ store, actions }) =>
+      actions.prefer({
+        stage: store.getState().preferences.stage === 'ring' ? 'time' : 'ring',
+        table: false,
+      }),
   },
-  table: { key: 'a', run: ({ store, actions }) => actions.prefer({ table: !store.getState().preferences.table }) },
+  table: {
+    key: 'a',
+    run: ({ store, actions }) => actions.prefer({ table: !store.getState().preferences.table }),
+  },
   log: panel('log', 'l'),
   details: panel('details', 'e'),
   terminal: panel('terminal', 't'),
@@ -131,10 +155,17 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
     key: 'w',
     // A phone is no projector.
     can: ({ mode }) => mode === 'room' || (mode === 'page' && !window.matchMedia(NARROW).matches),
-    run: ({ store, actions }) => actions.setMode(store.getState().mode === 'page' ? 'room' : 'page'),
+    run: ({ store, actions }) =>
+      actions.setMode(store.getState().mode === 'page' ? 'room' : 'page'),
   },
-  theme: { run: ({ store, actions }) => actions.setTheme(store.getState().theme === 'light' ? 'dark' : 'light') },
-  language: { run: ({ store, actions }) => actions.setLanguage(store.getState().language === 'en' ? 'zh' : 'en') },
+  theme: {
+    run: ({ store, actions }) =>
+      actions.setTheme(store.getState().theme === 'light' ? 'dark' : 'light'),
+  },
+  language: {
+    run: ({ store, actions }) =>
+      actions.setLanguage(store.getState().language === 'en' ? 'zh' : 'en'),
+  },
   help: dialog('help', '?'),
   close: { key: 'Esc', run: undefined },
 };

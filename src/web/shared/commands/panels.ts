@@ -7,7 +7,10 @@ import { NARROW } from '#web/shared/hooks/use-media.ts';
 export type Panel = 'log' | 'details' | 'terminal';
 
 /** A lesson shows what it needs, and leaves what the visitor prefers alone. */
-export function isPanelOpen({ lesson, lessonPanels, preferences }: PlaygroundState, panel: Panel): boolean {
+export function isPanelOpen(
+  { lesson, lessonPanels, preferences }: PlaygroundState,
+  panel: Panel,
+): boolean {
   if (lesson !== undefined) return lessonPanels[panel] ?? lesson.panels.includes(panel);
   return preferences[panel === 'details' ? 'rail' : panel] ?? false;
 }
@@ -15,7 +18,8 @@ export function isPanelOpen({ lesson, lessonPanels, preferences }: PlaygroundSta
 /** What was just opened is seen, where the page is too low or too narrow for all of it. */
 function bringIntoView(panel: Panel, narrow: boolean): void {
   const opened = document.querySelector(panel === 'log' ? '.log-card' : '.side');
-  if (panel === 'log' || narrow) opened?.scrollIntoView({ block: panel === 'log' ? 'nearest' : 'start' });
+  if (panel === 'log' || narrow)
+    opened?.scrollIntoView({ block: panel === 'log' ? 'nearest' : 'start' });
 }
 
 /** Where the page was scrolled to a panel, what was just done to the cluster is seen. */
@@ -37,6 +41,7 @@ function setPanel({ store, actions }: Playground, panel: Panel, opens: boolean):
   if (panel === 'log') actions.reach('log');
   if (store.getState().lesson !== undefined) actions.setLessonPanel(panel, opens);
   else if (panel === 'log') actions.prefer({ log: opens });
-  else if (panel === 'details') actions.prefer({ rail: opens, ...(narrow && opens ? { terminal: false } : {}) });
+  else if (panel === 'details')
+    actions.prefer({ rail: opens, ...(narrow && opens ? { terminal: false } : {}) });
   else actions.prefer({ terminal: opens, ...(narrow && opens ? { rail: false } : {}) });
 }

@@ -9,17 +9,25 @@ import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 
 function isTyping(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
+  );
 }
 
 function isButton(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('button, [role="button"], a, summary') !== null;
+  return (
+    target instanceof Element && target.closest('button, [role="button"], a, summary') !== null
+  );
 }
 
 /** Things that have their own use for the keys of moving. */
 function movesItself(target: EventTarget | null): boolean {
   return (
-    target instanceof Element && target.closest('[role="slider"], [role="tablist"], [tabindex="0"][role="region"], ol, .scroll') !== null
+    target instanceof Element &&
+    target.closest(
+      '[role="slider"], [role="tablist"], [tabindex="0"][role="region"], ol, .scroll',
+    ) !== null
   );
 }
 
@@ -53,7 +61,8 @@ function act(key: string, playground: Playground): boolean {
   }
   if (number > 0 && lesson?.phase === 'asking' && lesson.answers.length > 0) {
     // Before a class a question waits: its hands are counted first.
-    if (state.mode === 'room') document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
+    if (state.mode === 'room')
+      document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
     else actions.answerLesson(`${number}`);
     return true;
   }
@@ -61,7 +70,10 @@ function act(key: string, playground: Playground): boolean {
     const member = state.frame?.members[number - 1];
     if (member === undefined) return false;
     // The key chooses, and so does a second press of it, before `k` or `r`; a click lets go.
-    const isChosen = state.choosing === undefined && asksFor(state) === undefined && selectedMember(state.selected) === member.name;
+    const isChosen =
+      state.choosing === undefined &&
+      asksFor(state) === undefined &&
+      selectedMember(state.selected) === member.name;
     if (!isChosen) actions.pick(member.name);
     return true;
   }
@@ -83,7 +95,11 @@ function withModifier(event: KeyboardEvent, playground: Playground): boolean {
   if (event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return false;
   const command = commandOfKey(`Ctrl+${event.key.toUpperCase()}`);
   // Fields undo what was typed in them.
-  return command !== undefined && !(command === 'undo' && isTyping(event.target)) && runCommand(command, playground);
+  return (
+    command !== undefined &&
+    !(command === 'undo' && isTyping(event.target)) &&
+    runCommand(command, playground)
+  );
 }
 
 /** Listens for the page's keys as long as the page stands. */

@@ -15,7 +15,12 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-export function Dialog({ title, isTall = false, isWide = false, children }: DialogProps): JSX.Element {
+export function Dialog({
+  title,
+  isTall = false,
+  isWide = false,
+  children,
+}: DialogProps): JSX.Element {
   const words = useMessages();
   const { show } = useActions();
   // The page's own notice is out of reach behind a modal dialog.
@@ -24,7 +29,8 @@ export function Dialog({ title, isTall = false, isWide = false, children }: Dial
   useEffect(() => {
     ref.current?.showModal();
     // Enter does what the dialog is for: left to itself the browser begins at the button that closes it.
-    if (!window.matchMedia(PHONE).matches) ref.current?.querySelector<HTMLElement>(FIRST_FIELD)?.focus();
+    if (!window.matchMedia(PHONE).matches)
+      ref.current?.querySelector<HTMLElement>(FIRST_FIELD)?.focus();
   }, []);
   return (
     <dialog

@@ -50,7 +50,10 @@ interface BoundaryState {
 export class ErrorBoundary extends Component<BoundaryProps, BoundaryState> {
   override state: BoundaryState = { failure: undefined, resetKey: undefined };
 
-  static getDerivedStateFromProps({ resetKey }: BoundaryProps, state: BoundaryState): BoundaryState {
+  static getDerivedStateFromProps(
+    { resetKey }: BoundaryProps,
+    state: BoundaryState,
+  ): BoundaryState {
     return resetKey === state.resetKey ? state : { failure: undefined, resetKey };
   }
 
@@ -61,14 +64,19 @@ export class ErrorBoundary extends Component<BoundaryProps, BoundaryState> {
   override render(): ReactNode {
     const { className, wrap, children } = this.props;
     if (this.state.failure === undefined) return children;
-    const retry = this.state.failure === 'load' ? undefined : () => this.setState({ failure: undefined });
+    const retry =
+      this.state.failure === 'load' ? undefined : () => this.setState({ failure: undefined });
     const message = <Failure className={className} retry={retry} />;
     return wrap === undefined ? message : wrap(message);
   }
 }
 
 /** Shows `fallback` while its children load, and a message if they fail. */
-export function LazyPart({ fallback, children, ...boundary }: BoundaryProps & { readonly fallback?: ReactNode }): JSX.Element {
+export function LazyPart({
+  fallback,
+  children,
+  ...boundary
+}: BoundaryProps & { readonly fallback?: ReactNode }): JSX.Element {
   return (
     <ErrorBoundary {...boundary}>
       <Suspense fallback={fallback}>{children}</Suspense>

@@ -6,7 +6,13 @@
 import type { JSX, RefObject } from 'react';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
-export function FileInput({ input, label }: { readonly input: RefObject<HTMLInputElement | null>; readonly label: string }): JSX.Element {
+export function FileInput({
+  input,
+  label,
+}: {
+  readonly input: RefObject<HTMLInputElement | null>;
+  readonly label: string;
+}): JSX.Element {
   const { openFile } = useActions();
   return (
     <input

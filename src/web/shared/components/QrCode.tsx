@@ -20,11 +20,19 @@ interface QrCodeProps {
 export function QrPicture({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.Element {
   const { size, path } = useMemo(() => {
     const code = encode(text, { ecc: 'L', border: QUIET_ZONE });
-    const squares = code.data.flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x} ${y}h1v1h-1z`] : [])));
+    const squares = code.data.flatMap((row, y) =>
+      row.flatMap((dark, x) => (dark ? [`M${x} ${y}h1v1h-1z`] : [])),
+    );
     return { size: code.size, path: squares.join('') };
   }, [text]);
   return (
-    <svg className="qr-code" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={label} shapeRendering="crispEdges">
+    <svg
+      className="qr-code"
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label={label}
+      shapeRendering="crispEdges"
+    >
       <rect className="qr-light" width={size} height={size} />
       <path className="qr-dark" d={path} />
     </svg>
@@ -38,7 +46,13 @@ export function QrCode({ text, label, onClose }: QrCodeProps): JSX.Element {
     ref.current?.showModal();
   }, []);
   return (
-    <dialog ref={ref} className="qr-screen" aria-label={label} onClose={onClose} onClick={() => ref.current?.close()}>
+    <dialog
+      ref={ref}
+      className="qr-screen"
+      aria-label={label}
+      onClose={onClose}
+      onClick={() => ref.current?.close()}
+    >
       <QrPicture text={text} label={label} />
     </dialog>
   );

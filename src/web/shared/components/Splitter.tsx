@@ -28,7 +28,12 @@ export function Splitter({ panel, label, axis, least, most, measure }: SplitterP
   const tell = (): void => setTold({ now: Math.round(measure()), most: Math.round(most()) });
   /** 0: as it is by itself. */
   const set = (size: number): void => {
-    prefer({ sizes: { ...sizes, [panel]: size === 0 ? 0 : Math.round(Math.min(most(), Math.max(least, size))) } });
+    prefer({
+      sizes: {
+        ...sizes,
+        [panel]: size === 0 ? 0 : Math.round(Math.min(most(), Math.max(least, size))),
+      },
+    });
     requestAnimationFrame(tell);
   };
   const placeOf = (event: PointerEvent): number => (axis === 'x' ? event.clientX : event.clientY);

@@ -12,7 +12,15 @@ interface TextFieldProps {
   readonly placeholder?: string;
 }
 
-export function TextField({ label, value, onChange, required, numeric, small, placeholder }: TextFieldProps): JSX.Element {
+export function TextField({
+  label,
+  value,
+  onChange,
+  required,
+  numeric,
+  small,
+  placeholder,
+}: TextFieldProps): JSX.Element {
   return (
     <label className={`field ${small === true ? 'field-small' : 'field-grow'}`}>
       <span>{label}</span>
@@ -42,7 +50,13 @@ interface ChoiceFieldProps<T extends string> {
   readonly small?: boolean;
 }
 
-export function ChoiceField<T extends string>({ label, value, choices, onChange, small }: ChoiceFieldProps<T>): JSX.Element {
+export function ChoiceField<T extends string>({
+  label,
+  value,
+  choices,
+  onChange,
+  small,
+}: ChoiceFieldProps<T>): JSX.Element {
   return (
     <label className={`field ${small === true ? 'field-small' : ''}`}>
       <span>{label}</span>

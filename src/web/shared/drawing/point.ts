@@ -26,7 +26,10 @@ export function towards(from: Point, to: Point, distance: number): Point {
 export function aside(point: Point, a: Point, b: Point, distance: number): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   if (length === 0) return point;
-  return { x: point.x - ((b.y - a.y) / length) * distance, y: point.y + ((b.x - a.x) / length) * distance };
+  return {
+    x: point.x - ((b.y - a.y) / length) * distance,
+    y: point.y + ((b.x - a.x) / length) * distance,
+  };
 }
 
 /** `point`, both coordinates to a tenth of a pixel. */

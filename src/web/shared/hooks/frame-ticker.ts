@@ -11,7 +11,8 @@ export interface FrameTicker {
   readonly still: () => boolean;
 }
 
-export const reducedMotion = (): MediaQueryList => window.matchMedia('(prefers-reduced-motion: reduce)');
+export const reducedMotion = (): MediaQueryList =>
+  window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** A loop that runs only while time passes: a paused page asks the browser for no frames. */
 export function createFrameTicker(clock: VirtualClock, ended?: AbortSignal): FrameTicker {
@@ -29,7 +30,8 @@ export function createFrameTicker(clock: VirtualClock, ended?: AbortSignal): Fra
     if (ended?.aborted === true) return;
     isRequested = false;
     // A frame of the conductor that is just due should come first, and be the only step.
-    if (clock.moves() && reduced.matches) timer = window.setTimeout(request, 1.2 * REDUCED_MOTION_MILLIS);
+    if (clock.moves() && reduced.matches)
+      timer = window.setTimeout(request, 1.2 * REDUCED_MOTION_MILLIS);
     else if (clock.moves()) request();
     const next = clock.at(performance.now());
     if (next === now) return;

@@ -24,11 +24,20 @@ const STEP_MILLIS = 40;
 /**
  * One line of questions. A question that comes while another is under way waits for it; of several the newest is asked.
  */
-export function newestQuestion<Q>({ ask, isSame, restMillis, isUrgent = () => false }: Asking<Q>): SetQuestion<Q> {
+export function newestQuestion<Q>({
+  ask,
+  isSame,
+  restMillis,
+  isUrgent = () => false,
+}: Asking<Q>): SetQuestion<Q> {
   let newest: Q | undefined;
   let busy = false;
   const rest = async (asked: Q): Promise<void> => {
-    for (let waited = 0; waited < restMillis && !(newest !== undefined && isUrgent(newest, asked)); waited += STEP_MILLIS) {
+    for (
+      let waited = 0;
+      waited < restMillis && !(newest !== undefined && isUrgent(newest, asked));
+      waited += STEP_MILLIS
+    ) {
       await new Promise((resolve) => {
         setTimeout(resolve, STEP_MILLIS);
       });

@@ -10,7 +10,8 @@ import type { Point } from '#web/shared/drawing/point.ts';
 /** Px of the window for one px of an element. */
 function zoomOf(element: Element): number {
   let zoom = 1;
-  for (let each: Element | null = element; each !== null; each = each.parentElement) zoom *= Number(getComputedStyle(each).zoom) || 1;
+  for (let each: Element | null = element; each !== null; each = each.parentElement)
+    zoom *= Number(getComputedStyle(each).zoom) || 1;
   return zoom;
 }
 
@@ -41,11 +42,20 @@ export function boxInWindow(element: Element): Placed {
   const zoom = zoomOf(element);
   const { left, top, right, bottom } = element.getBoundingClientRect();
   const scale = boxesCountZoom() ? 1 : zoom;
-  return { left: left * scale, top: top * scale, right: right * scale, bottom: bottom * scale, zoom };
+  return {
+    left: left * scale,
+    top: top * scale,
+    right: right * scale,
+    bottom: bottom * scale,
+    zoom,
+  };
 }
 
 /** Place of a pointer on a drawing, in px of the drawing. */
-export function pointOn(event: { readonly clientX: number; readonly clientY: number }, drawing: Element): Point {
+export function pointOn(
+  event: { readonly clientX: number; readonly clientY: number },
+  drawing: Element,
+): Point {
   const { left, top, zoom } = boxInWindow(drawing);
   return { x: (event.clientX - left) / zoom, y: (event.clientY - top) / zoom };
 }

@@ -37,7 +37,9 @@ export function useAnswer<T>(key: string | undefined, ask: () => Promise<T>): T 
       ask: async (question) => {
         const answer = await question.ask();
         setKnown((before) =>
-          before?.key !== question.key ? { key: question.key, answer } : keepUnchanged(before, { key: question.key, answer }),
+          before?.key !== question.key
+            ? { key: question.key, answer }
+            : keepUnchanged(before, { key: question.key, answer }),
         );
       },
       isSame: (a, b) => a.key === b.key && a.frame === b.frame,

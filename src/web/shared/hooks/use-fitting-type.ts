@@ -6,7 +6,10 @@ import { useLayoutEffect, useRef, type RefObject } from 'react';
 const OVERHANG = 8;
 
 /** @param smaller the class that makes it so @returns a ref for the element, which has a height that it may not pass */
-export function useFittingType(text: string, smaller: string): RefObject<HTMLParagraphElement | null> {
+export function useFittingType(
+  text: string,
+  smaller: string,
+): RefObject<HTMLParagraphElement | null> {
   const ref = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;

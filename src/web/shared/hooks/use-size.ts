@@ -15,8 +15,13 @@ export function useSize<T extends HTMLElement>(): readonly [RefObject<T | null>,
     const element = ref.current;
     if (element === null) return undefined;
     const read = (): void => {
-      const next = { width: Math.floor(element.clientWidth), height: Math.floor(element.clientHeight) };
-      setSize((known) => (known.width === next.width && known.height === next.height ? known : next));
+      const next = {
+        width: Math.floor(element.clientWidth),
+        height: Math.floor(element.clientHeight),
+      };
+      setSize((known) =>
+        known.width === next.width && known.height === next.height ? known : next,
+      );
     };
     read();
     const observer = new ResizeObserver(read);

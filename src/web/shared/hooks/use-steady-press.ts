@@ -16,7 +16,9 @@ interface Press {
 function isTakenAway({ button, x, y }: Press, event: MouseEvent): boolean {
   if (Math.hypot(event.clientX - x, event.clientY - y) <= SLACK) return false;
   const { left, right, top, bottom } = boxInWindow(button);
-  return event.clientX < left || event.clientX > right || event.clientY < top || event.clientY > bottom;
+  return (
+    event.clientX < left || event.clientX > right || event.clientY < top || event.clientY > bottom
+  );
 }
 
 /**
@@ -29,7 +31,8 @@ export function useSteadyPress(): void {
     let press: Press | undefined;
     const onPointerDown = (event: PointerEvent): void => {
       press = undefined;
-      if (event.button !== 0 || event.pointerType !== 'mouse' || !(event.target instanceof Element)) return;
+      if (event.button !== 0 || event.pointerType !== 'mouse' || !(event.target instanceof Element))
+        return;
       const button = event.target.closest('button');
       if (button === null) return;
       button.setPointerCapture(event.pointerId);

@@ -19,7 +19,9 @@ function itemAfter(event: KeyboardEvent, items: readonly HTMLElement[]): HTMLEle
   if (move !== undefined) return items[move(at, items.length)];
   if (event.key.length !== 1 || event.ctrlKey || event.metaKey || event.altKey) return undefined;
   const letter = event.key.toLowerCase();
-  return [...items.slice(at + 1), ...items.slice(0, at + 1)].find((item) => item.textContent.trim().toLowerCase().startsWith(letter));
+  return [...items.slice(at + 1), ...items.slice(0, at + 1)].find((item) =>
+    item.textContent.trim().toLowerCase().startsWith(letter),
+  );
 }
 
 interface MenuListProps {
@@ -35,13 +37,22 @@ interface MenuListProps {
   readonly children: ReactNode;
 }
 
-export function MenuList({ label, className, menu, of, onClose, onSideways, children }: MenuListProps): JSX.Element {
+export function MenuList({
+  label,
+  className,
+  menu,
+  of,
+  onClose,
+  onSideways,
+  children,
+}: MenuListProps): JSX.Element {
   useEffect(() => {
     menu.current?.querySelector<HTMLElement>(ITEMS)?.focus();
   }, [menu, of]);
   useEffect(() => {
     const outside = (event: Event): void => {
-      if (event.target instanceof Node && menu.current?.contains(event.target) !== true) onClose(false);
+      if (event.target instanceof Node && menu.current?.contains(event.target) !== true)
+        onClose(false);
     };
     document.addEventListener('pointerdown', outside, true);
     return () => {

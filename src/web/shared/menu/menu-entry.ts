@@ -16,13 +16,20 @@ export interface LineEntry extends Named {
   readonly line: string;
 }
 
-export type MenuEntry = LineEntry | (Named & ({ readonly menu: MenuTarget } | { readonly run: (playground: Playground) => void }));
+export type MenuEntry =
+  | LineEntry
+  | (Named & ({ readonly menu: MenuTarget } | { readonly run: (playground: Playground) => void }));
 
 /** Groups are set apart. */
 export type MenuGroups = readonly (readonly MenuEntry[])[];
 
 /** An entry that is a line. */
-export const say = (id: string, text: string, line: string, key?: string): LineEntry => ({ id, text, line, key });
+export const say = (id: string, text: string, line: string, key?: string): LineEntry => ({
+  id,
+  text,
+  line,
+  key,
+});
 
 /** An entry that opens another menu. */
 export const more = (id: string, text: string, menu: MenuTarget): MenuEntry => ({ id, text, menu });

@@ -1,6 +1,13 @@
 /** Opening a menu: right click, long press, the Menu key or Shift-F10, wherever something can be pointed at. */
 
-import { useCallback, useEffect, useRef, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
+import {
+  useCallback,
+  useEffect,
+  useRef,
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+} from 'react';
 import type { MenuTarget } from '#web/store/state.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
@@ -36,13 +43,19 @@ function swallowClick(): void {
   const options = { capture: true, once: true };
   document.addEventListener('click', swallow, options);
   // Not every browser sends one; the next touch is another one.
-  document.addEventListener('pointerdown', () => document.removeEventListener('click', swallow, true), options);
+  document.addEventListener(
+    'pointerdown',
+    () => document.removeEventListener('click', swallow, true),
+    options,
+  );
 }
 
 /** Handlers for an element that stands for `target`. */
 export function useMenu(target: MenuTarget): MenuHandlers {
   const { openMenu } = useActions();
-  const press = useRef<{ readonly timer: number; readonly x: number; readonly y: number } | undefined>(undefined);
+  const press = useRef<
+    { readonly timer: number; readonly x: number; readonly y: number } | undefined
+  >(undefined);
   const latest = useRef(target);
   useEffect(() => {
     latest.current = target;
@@ -58,7 +71,9 @@ export function useMenu(target: MenuTarget): MenuHandlers {
       event.stopPropagation();
       release();
       const byPointer = event.clientX !== 0 || event.clientY !== 0;
-      const { x, y } = byPointer ? { x: event.clientX, y: event.clientY } : placeBelow(event.currentTarget);
+      const { x, y } = byPointer
+        ? { x: event.clientX, y: event.clientY }
+        : placeBelow(event.currentTarget);
       openMenu(latest.current, x, y);
     },
     onPointerDown: (event) => {
@@ -74,7 +89,8 @@ export function useMenu(target: MenuTarget): MenuHandlers {
     },
     onPointerMove: (event) => {
       const from = press.current;
-      if (from !== undefined && Math.hypot(event.clientX - from.x, event.clientY - from.y) > STRAY) release();
+      if (from !== undefined && Math.hypot(event.clientX - from.x, event.clientY - from.y) > STRAY)
+        release();
     },
     onPointerUp: release,
     onPointerCancel: release,

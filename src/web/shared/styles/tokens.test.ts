@@ -10,7 +10,12 @@ const css = readFileSync(new URL('tokens.css', import.meta.url), 'utf8');
 function tokens(block: string): ReadonlyMap<string, string> {
   const start = css.indexOf(block);
   const body = css.slice(start, css.indexOf('\n}', start));
-  return new Map([...body.matchAll(/(--[\w-]+):\s*(#[0-9a-f]{6});/g)].map((match) => [match[1] ?? '', match[2] ?? '']));
+  return new Map(
+    [...body.matchAll(/(--[\w-]+):\s*(#[0-9a-f]{6});/g)].map((match) => [
+      match[1] ?? '',
+      match[2] ?? '',
+    ]),
+  );
 }
 
 /** WCAG relative luminance. */
@@ -36,18 +41,31 @@ describe.each([
 
   it('has at least 4.5:1 for each term’s ink on its fill', () => {
     for (let term = 0; term <= 6; term += 1)
-      expect(contrast(color(`--term-${term}-ink`), color(`--term-${term}-fill`)), `term ${term}`).toBeGreaterThanOrEqual(4.5);
+      expect(
+        contrast(color(`--term-${term}-ink`), color(`--term-${term}-fill`)),
+        `term ${term}`,
+      ).toBeGreaterThanOrEqual(4.5);
   });
 
   it('has at least 4.5:1 for text on what it stands on', () => {
     for (const ground of ['--ground', '--card', '--sunk']) {
       for (const ink of ['--ink', '--ink2', '--red', '--plum', '--blue', '--prompt'])
-        expect(contrast(color(ink), color(ground)), `${ink} on ${ground}`).toBeGreaterThanOrEqual(4.5);
+        expect(contrast(color(ink), color(ground)), `${ink} on ${ground}`).toBeGreaterThanOrEqual(
+          4.5,
+        );
     }
   });
 
   it('has at least 3:1 for lines that carry meaning', () => {
-    for (const line of ['--link', '--control', '--grey-dot', '--violet', '--blue', '--red', '--plum'])
+    for (const line of [
+      '--link',
+      '--control',
+      '--grey-dot',
+      '--violet',
+      '--blue',
+      '--red',
+      '--plum',
+    ])
       expect(contrast(color(line), color('--card')), line).toBeGreaterThanOrEqual(3);
   });
 

@@ -19,7 +19,8 @@ export function sampleMember(number: number, changed: Partial<MemberView> = {}):
   };
 }
 
-export const sampleMembers = (count: number): readonly MemberView[] => Array.from({ length: count }, (_, at) => sampleMember(at + 1));
+export const sampleMembers = (count: number): readonly MemberView[] =>
+  Array.from({ length: count }, (_, at) => sampleMember(at + 1));
 
 export const sampleMessage = (changed: Partial<MessageView> = {}): MessageView => ({
   id: 1,

@@ -27,7 +27,10 @@ export interface Environment {
     options: HistoryOptions,
   ) => { readonly answer: Promise<HistoryAnswer>; readonly end: () => void };
   /** Reads a snapshot file of a real etcd, with the keys that begin with `prefix`. `end`: as above. */
-  readonly readSnapshot: (file: File, prefix: string) => { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void };
+  readonly readSnapshot: (
+    file: File,
+    prefix: string,
+  ) => { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void };
   /**
    * Reads logs of real members; `onProgress` hears how much, from 0 to 1. `end`: the answer is no longer wanted, and
    * never comes.
@@ -37,7 +40,10 @@ export interface Environment {
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<IncidentAnswer>; readonly end: () => void };
   /** Answers whether a drawn state can happen. */
-  readonly judgeDrawing: (drawing: StateSketch) => { readonly answer: Promise<Answer>; readonly end: () => void };
+  readonly judgeDrawing: (drawing: StateSketch) => {
+    readonly answer: Promise<Answer>;
+    readonly end: () => void;
+  };
   /** Plays a run again to find out when its outcome was decided; `onProgress` hears how much is done, from 0 to 1. */
   readonly findDecision: (
     run: ReplayedRun,

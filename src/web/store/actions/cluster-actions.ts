@@ -1,12 +1,18 @@
 /** Actions on members, the network and new clusters, and on what is selected of them. */
 
 import type { ActionContext, MemberVerb } from '#web/store/actions/action-context.ts';
-import { memberLine, newLine, partitionLine, type NewClusterInput } from '#web/store/command-lines.ts';
+import {
+  memberLine,
+  newLine,
+  partitionLine,
+  type NewClusterInput,
+} from '#web/store/command-lines.ts';
 import { isSameSelection, selectedMember, type Selection } from '#protocol/selection.ts';
 import { asksFor } from '#web/store/actions/lesson-actions.ts';
 
 export function clusterActions({ env, send, store, click, prefer }: ActionContext) {
-  const names = (): readonly string[] => store.getState().frame?.members.map((member) => member.name) ?? [];
+  const names = (): readonly string[] =>
+    store.getState().frame?.members.map((member) => member.name) ?? [];
   return {
     /** A click's line, or several one after another: shown, echoed and sent. */
     say: (...lines: readonly string[]) => {
@@ -35,8 +41,16 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
       if (asksFor(store.getState()) === 'member') return send(env.controller.answerLesson(member));
       const { choosing, selected } = store.getState();
       if (choosing === undefined)
-        store.setState({ selected: selectedMember(selected) === member ? undefined : { type: 'member', name: member } });
-      else store.setState({ choosing: choosing.includes(member) ? choosing.filter((name) => name !== member) : [...choosing, member] });
+        store.setState({
+          selected:
+            selectedMember(selected) === member ? undefined : { type: 'member', name: member },
+        });
+      else
+        store.setState({
+          choosing: choosing.includes(member)
+            ? choosing.filter((name) => name !== member)
+            : [...choosing, member],
+        });
     },
     chooseSides: () => {
       const member = selectedMember(store.getState().selected);

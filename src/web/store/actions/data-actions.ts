@@ -14,7 +14,8 @@ export function simulatedSource(controller: Pick<SimController, 'data'>): DataSo
     flags: { faults: true, internals: true, writes: true, shell: true },
     ask: async <Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> => {
       const answer = await controller.data(query);
-      if (answer.type !== query.type) throw new Error(`asked for ${query.type}, got ${answer.type}`);
+      if (answer.type !== query.type)
+        throw new Error(`asked for ${query.type}, got ${answer.type}`);
       return answer as AnswerTo<Q>; // an answer has the type of its query: checked on the line above
     },
   };
@@ -52,7 +53,10 @@ export function dataActions({ env, store, send, prefer }: ActionContext) {
     },
     /** Forgets the finished lines of a view. */
     clearRuns: (view: DataView) => {
-      change((data) => ({ ...data, runs: data.runs.filter((run) => run.view !== view || run.output.busy) }));
+      change((data) => ({
+        ...data,
+        runs: data.runs.filter((run) => run.view !== view || run.output.busy),
+      }));
     },
     /** Runs a line that goes on, such as a watch, in a terminal of its own that is seen then. */
     openInTerminal: (line: string) => {

@@ -25,7 +25,9 @@ export function decidedActions({ env, store }: ActionContext) {
       store.setState({ decided: begun });
       /** Another question may have been asked meanwhile, or another cluster begun. */
       const set = (changed: Partial<DecidedState>): void => {
-        store.setState(({ decided }) => (decided?.asked === asked ? { decided: { ...decided, ...changed } } : {}));
+        store.setState(({ decided }) =>
+          decided?.asked === asked ? { decided: { ...decided, ...changed } } : {},
+        );
       };
       const find = async (): Promise<void> => {
         const run = await env.controller.replayed(asked, at);
@@ -35,7 +37,14 @@ export function decidedActions({ env, store }: ActionContext) {
         end = found.end;
         set({ answer: await found.answer });
       };
-      find().catch((error: unknown) => set({ answer: { type: 'failed', detail: error instanceof Error ? error.message : String(error) } }));
+      find().catch((error: unknown) =>
+        set({
+          answer: {
+            type: 'failed',
+            detail: error instanceof Error ? error.message : String(error),
+          },
+        }),
+      );
     },
   };
 }

@@ -13,7 +13,9 @@ export function historyActions({ env, store }: ActionContext) {
     store.setState({ history, dialog: 'history', unopened: undefined });
     void asked.answer.then((answer) => {
       // Another one may have been asked for meanwhile.
-      store.setState((state) => (state.history === history ? { history: { ...history, answer } } : {}));
+      store.setState((state) =>
+        state.history === history ? { history: { ...history, answer } } : {},
+      );
     });
   };
   return {
@@ -21,7 +23,8 @@ export function historyActions({ env, store }: ActionContext) {
     /** Judges the history that was brought once more, against another model or from another initial value. */
     judgeAs: (options: HistoryOptions) => {
       const { history } = store.getState();
-      if (history !== undefined) judge(history.name, history.file, { ...history.options, ...options });
+      if (history !== undefined)
+        judge(history.name, history.file, { ...history.options, ...options });
     },
     leaveHistory: () => {
       end?.();

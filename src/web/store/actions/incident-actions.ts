@@ -25,10 +25,16 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
   const openLogs = (files: readonly File[], otherwise?: OpenFileError): void => {
     end?.();
     const asked = env.readIncident(files, (part) => {
-      store.setState(({ incident }) => (incident?.files === files ? { incident: { ...incident, part } } : {}));
+      store.setState(({ incident }) =>
+        incident?.files === files ? { incident: { ...incident, part } } : {},
+      );
     });
     end = asked.end;
-    store.setState({ incident: { files, part: 0, answer: undefined }, dialog: 'incident', unopened: undefined });
+    store.setState({
+      incident: { files, part: 0, answer: undefined },
+      dialog: 'incident',
+      unopened: undefined,
+    });
     const refuse = (name: string, reason: OpenFileError): void => {
       store.setState({ incident: undefined, dialog: undefined, unopened: { name, reason } });
     };
@@ -41,7 +47,8 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
         else store.setState({ incident: { ...incident, answer } });
       },
       (error: unknown) => {
-        if (isLoadFailure(error)) store.setState({ incident: undefined, dialog: undefined, loadFailed: true });
+        if (isLoadFailure(error))
+          store.setState({ incident: undefined, dialog: undefined, loadFailed: true });
         else refuse(files[0]?.name ?? '', { type: 'unreadable' });
       },
     );
@@ -49,12 +56,22 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
   return {
     openLogs,
     leaveIncident,
-    addLogs: (files: readonly File[]) => openLogs([...(store.getState().incident?.files ?? []), ...files]),
-    playFirst: async (name: string, scenarios: Iterable<string>, toEnd = false): Promise<string | undefined> => {
+    addLogs: (files: readonly File[]) =>
+      openLogs([...(store.getState().incident?.files ?? []), ...files]),
+    playFirst: async (
+      name: string,
+      scenarios: Iterable<string>,
+      toEnd = false,
+    ): Promise<string | undefined> => {
       let failure: string | undefined;
       for (const text of scenarios) {
         const { active } = store.getState().terminals;
-        const answer = await env.controller.openFile(name, new TextEncoder().encode(text), active, toEnd);
+        const answer = await env.controller.openFile(
+          name,
+          new TextEncoder().encode(text),
+          active,
+          toEnd,
+        );
         if (answer.type === 'ok') {
           leaveIncident();
           store.setState({ dialog: undefined });
@@ -62,7 +79,8 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
           if (at !== undefined) await exclusively((controller) => controller.seek(at));
           return undefined;
         }
-        failure = answer.type === 'error' && answer.reason.type === 'script' ? answer.reason.message : '';
+        failure =
+          answer.type === 'error' && answer.reason.type === 'script' ? answer.reason.message : '';
       }
       return failure;
     },

@@ -40,7 +40,9 @@ describe('the course', () => {
       return { type: 'ok' };
     };
     actions.receive(update({ lesson }));
-    actions.receive(update({ lesson: { ...lesson, phase: 'standing', chosen: 'etcd-2', right: 'etcd-1' } }));
+    actions.receive(
+      update({ lesson: { ...lesson, phase: 'standing', chosen: 'etcd-2', right: 'etcd-1' } }),
+    );
     actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
     const again = testPlayground({ stored });
     expect(again.store.getState().course).toMatchObject({
@@ -50,7 +52,11 @@ describe('the course', () => {
     actions.openLesson('02-two');
     await vi.waitFor(() => expect(sent).toEqual(['open 02-two lesson: Two 1']), PATIENCE);
     await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
-    actions.receive(update({ lesson: { ...lesson, beat: 1, phase: 'standing', chosen: 'etcd-1', right: 'etcd-1' } }));
+    actions.receive(
+      update({
+        lesson: { ...lesson, beat: 1, phase: 'standing', chosen: 'etcd-1', right: 'etcd-1' },
+      }),
+    );
     expect(store.getState().course).toMatchObject({
       last: undefined,
       lessons: { '02-two': { beat: 0, done: true, answers: { 0: false, 1: true } } },
@@ -73,7 +79,8 @@ describe('the course', () => {
     actions.nextStep();
     await vi.waitFor(() => expect(sent).toEqual(['open 02-two 0']), PATIENCE);
     const answered = { ...lesson, phase: 'standing', right: 'etcd-1' } as const;
-    for (const chosen of ['etcd-2', 'etcd-1']) actions.receive(update({ lesson: { ...answered, chosen } }));
+    for (const chosen of ['etcd-2', 'etcd-1'])
+      actions.receive(update({ lesson: { ...answered, chosen } }));
     expect(store.getState().firstAnswers).toEqual({ 0: false });
     actions.receive(update({ lesson }));
     actions.receive(update({ lesson: { ...answered, chosen: 'etcd-1' } }));
@@ -93,10 +100,17 @@ describe('the course', () => {
   it('says where a lesson is wrong that somebody brought', async () => {
     const { actions, store, controller } = testPlayground();
     controller.openFile = async () => ({ type: 'lesson', text: 'lesson: Mine' });
-    controller.openLesson = async () => ({ type: 'error', line: 4, message: 'no answer comes out true' });
+    controller.openLesson = async () => ({
+      type: 'error',
+      line: 4,
+      message: 'no answer comes out true',
+    });
     actions.openFile(new File(['lesson: Mine'], 'mine.play'));
     const reason = { type: 'script', message: 'mine.play:4: no answer comes out true' };
-    await vi.waitFor(() => expect(store.getState().unopened).toEqual({ name: 'mine.play', reason }), PATIENCE);
+    await vi.waitFor(
+      () => expect(store.getState().unopened).toEqual({ name: 'mine.play', reason }),
+      PATIENCE,
+    );
   });
 
   it('reads logs of real members beside the run, one after another or at once', async () => {
@@ -106,18 +120,27 @@ describe('the course', () => {
       readIncident: (files) => {
         read.push(files.map(({ name }) => name).join(' '));
         const isLog = files.every(({ name }) => name.endsWith('.log'));
-        const answer: IncidentAnswer = isLog ? incident : { type: 'error', file: 'x.txt', problem: { type: 'no-log', kind: undefined } };
+        const answer: IncidentAnswer = isLog
+          ? incident
+          : { type: 'error', file: 'x.txt', problem: { type: 'no-log', kind: undefined } };
         return { answer: Promise.resolve(answer), end: () => undefined };
       },
     });
-    controller.openFile = async () => ({ type: 'error', reason: { type: 'other', kind: 'member-log' } });
+    controller.openFile = async () => ({
+      type: 'error',
+      reason: { type: 'other', kind: 'member-log' },
+    });
     actions.openFile(new File(['a'], 'a.log'));
     await vi.waitFor(() => expect(store.getState().incident?.answer).toBe(incident), PATIENCE);
     actions.openFile(new File(['b'], 'b.log'));
     actions.show(undefined);
     expect(store.getState().incident).toBeUndefined();
     actions.openFile(new File(['c'], 'c.log'), new File(['d'], 'x.txt'));
-    await vi.waitFor(() => expect(store.getState().unopened).toEqual({ name: 'x.txt', reason: { type: 'no-log' } }), PATIENCE);
+    await vi.waitFor(
+      () =>
+        expect(store.getState().unopened).toEqual({ name: 'x.txt', reason: { type: 'no-log' } }),
+      PATIENCE,
+    );
     expect(store.getState().dialog).toBeUndefined();
     expect(read).toEqual(['a.log', 'a.log b.log', 'c.log x.txt']);
   });
@@ -127,7 +150,9 @@ describe('the course', () => {
     const tried: string[] = [];
     controller.openFile = async (_name, file) => {
       tried.push(new TextDecoder().decode(file));
-      return tried.at(-1) === 'good' ? { type: 'ok' } : { type: 'error', reason: { type: 'script', message: 'no' } };
+      return tried.at(-1) === 'good'
+        ? { type: 'ok' }
+        : { type: 'error', reason: { type: 'script', message: 'no' } };
     };
     expect(await actions.playFirst('x', ['bad', 'good', 'other'])).toBeUndefined();
     expect(tried).toEqual(['bad', 'good']);
@@ -158,11 +183,15 @@ describe('the course', () => {
       actions.dismissUnopened();
       return unopened?.reason;
     };
-    expect(await refused('{"etcd-playground course": 7}')).toMatchObject({ message: 'this page reads form 1, not 7' });
+    expect(await refused('{"etcd-playground course": 7}')).toMatchObject({
+      message: 'this page reads form 1, not 7',
+    });
     expect(await refused('{"etcd-playground course": 1, "lessons": {"a"')).toMatchObject({
       message: expect.stringContaining('cut short') as string,
     });
-    expect(await refused('{"etcd-playground course": 1, "lessons": {"a": {"beat": -1, "done": true}}}')).toMatchObject({
+    expect(
+      await refused('{"etcd-playground course": 1, "lessons": {"a": {"beat": -1, "done": true}}}'),
+    ).toMatchObject({
       where: 'lessons.a.beat',
     });
     expect(store.getState().course).toBe(course);
@@ -170,7 +199,11 @@ describe('the course', () => {
 
   it('counts hands before a class, and lets the run answer with what most of them think', () => {
     const { actions, store, sent } = testPlayground();
-    const asked: LessonView = { ...lesson, click: undefined, answers: ['a', 'b', 'c'].map((en) => ({ text: { en }, isTrue: undefined })) };
+    const asked: LessonView = {
+      ...lesson,
+      click: undefined,
+      answers: ['a', 'b', 'c'].map((en) => ({ text: { en }, isTrue: undefined })),
+    };
     actions.receive(update({ lesson: asked }));
     actions.revealAnswer();
     actions.countHands(1, 14);
@@ -186,11 +219,15 @@ describe('the course', () => {
   });
 
   it('reads nothing of a stored form that it does not know', () => {
-    const stored = new Map([['etcd-playground.course', '{"version":2,"lessons":{"a":{"beat":3}}}']]);
+    const stored = new Map([
+      ['etcd-playground.course', '{"version":2,"lessons":{"a":{"beat":3}}}'],
+    ]);
     expect(testPlayground({ stored }).store.getState().course).toEqual(NO_PROGRESS);
     expect(
       testPlayground({
-        stored: new Map([['etcd-playground.course', '{"version":1,"lessons":{"a":{"beat":-3}},"last":7}']]),
+        stored: new Map([
+          ['etcd-playground.course', '{"version":1,"lessons":{"a":{"beat":-3}},"last":7}'],
+        ]),
       }).store.getState().course,
     ).toEqual({
       lessons: { a: { beat: 0, done: false } },

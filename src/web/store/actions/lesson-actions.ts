@@ -20,12 +20,21 @@ export function lessonActions(tools: ActionContext) {
   };
   const open = async (title: string, name: string, text: string, beat: number): Promise<void> => {
     const answer = await controller.openLesson(name, text, beat);
-    const reason = { type: 'script', message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}` } as const;
+    const reason = {
+      type: 'script',
+      message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}`,
+    } as const;
     const unopened = answer.type === 'ok' ? undefined : { name: title, reason };
-    store.setState({ unopened, lessonOpening: undefined, ...(answer.type === 'ok' ? { dialog: undefined, selected: undefined } : {}) });
+    store.setState({
+      unopened,
+      lessonOpening: undefined,
+      ...(answer.type === 'ok' ? { dialog: undefined, selected: undefined } : {}),
+    });
   };
   const lessonHeads = async (names = lessons.names): Promise<readonly LessonSummary[]> => {
-    const files = await Promise.all(names.map(async (name) => [name, (await lessons.text(name)) ?? ''] as const));
+    const files = await Promise.all(
+      names.map(async (name) => [name, (await lessons.text(name)) ?? ''] as const),
+    );
     return controller.lessonHeads(files);
   };
   const nameAfter = (name: string): string | undefined => {
@@ -37,8 +46,12 @@ export function lessonActions(tools: ActionContext) {
     store.setState({ lessonOpening: name });
     const { course } = store.getState();
     const opened = lessons.text(name).then((text) => {
-      if (text !== undefined) return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0);
-      store.setState({ lessonOpening: undefined, badParameter: { name: 'lesson', value: name, problem: 'lesson' } });
+      if (text !== undefined)
+        return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0);
+      store.setState({
+        lessonOpening: undefined,
+        badParameter: { name: 'lesson', value: name, problem: 'lesson' },
+      });
       return undefined;
     });
     sendOpening(opened);
@@ -52,7 +65,8 @@ export function lessonActions(tools: ActionContext) {
       return next === undefined ? undefined : (await lessonHeads([next]))[0];
     },
     /** A lesson of the course as it is printed for who teaches it. */
-    lessonSheet: async (name: string) => controller.lessonSheet(name, (await lessons.text(name)) ?? ''),
+    lessonSheet: async (name: string) =>
+      controller.lessonSheet(name, (await lessons.text(name)) ?? ''),
     /** Opens a lesson of the course, the first one if none is named; without a beat (an index) where it was left. */
     openLesson,
     /** Opens a lesson that somebody brought. */
@@ -63,7 +77,9 @@ export function lessonActions(tools: ActionContext) {
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
     /** Hands raised for an answer (an index). */
     countHands: (answer: number, count: number) => {
-      store.setState(({ lesson, hands }) => ({ hands: (lesson?.answers ?? []).map((_, i) => (i === answer ? count : (hands[i] ?? 0))) }));
+      store.setState(({ lesson, hands }) => ({
+        hands: (lesson?.answers ?? []).map((_, i) => (i === answer ? count : (hands[i] ?? 0))),
+      }));
     },
     /** Lets the run answer the question that waits before a class. */
     revealAnswer: () => {
@@ -77,7 +93,8 @@ export function lessonActions(tools: ActionContext) {
       store.setState({ printed: names, dialog: 'sheet' });
     },
     /** The address of a lesson of the course at a beat (an index). */
-    lessonLink: (name: string, beat: number) => `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beat + 1}`,
+    lessonLink: (name: string, beat: number) =>
+      `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beat + 1}`,
     /** Goes on: after the last beat with the lesson that follows. */
     nextStep: () => {
       const { lesson, lessonOpening } = store.getState();
@@ -90,7 +107,9 @@ export function lessonActions(tools: ActionContext) {
     leaveLesson: () => send(controller.leaveLesson()),
     /** Opens or closes a panel while a lesson runs. */
     setLessonPanel: (panel: LessonPanel, isOpen: boolean) => {
-      store.setState(({ lessonPanels }) => ({ lessonPanels: { ...lessonPanels, [panel]: isOpen } }));
+      store.setState(({ lessonPanels }) => ({
+        lessonPanels: { ...lessonPanels, [panel]: isOpen },
+      }));
     },
     /** The invitation to the course is not shown again. */
     declineCourse: () => {

@@ -9,7 +9,12 @@ import { isProgressFile, joinProgress, readProgressFile } from '#web/store/saved
 import { incidentActions } from '#web/store/actions/incident-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
-import { forgetPreferences, readPreferences, type Language, type Theme } from '#web/store/saved/preferences.ts';
+import {
+  forgetPreferences,
+  readPreferences,
+  type Language,
+  type Theme,
+} from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { viewOf } from '#web/store/shared-view.ts';
 import { FIRST_TABS } from '#web/store/terminal/terminal-tabs.ts';
@@ -30,13 +35,20 @@ export function pageActions(tools: ActionContext) {
   const openProgress = (name: string, text: string): void => {
     const read = readProgressFile(text);
     if (read.type === 'error') return refuse(name, { ...read, type: 'run' });
-    store.setState(({ course }) => ({ course: joinProgress(course, read), unopened: undefined, dialog: 'course' }));
+    store.setState(({ course }) => ({
+      course: joinProgress(course, read),
+      unopened: undefined,
+      dialog: 'course',
+    }));
   };
   const openFile = async (file: File): Promise<void> => {
     if (await isSnapshot(file)) return openSnapshot(file);
     if (file.size > FILE_BYTES_MAX) {
       const max = file.size > LOG_BYTES_MAX ? LOG_BYTES_MAX : FILE_BYTES_MAX;
-      const reason: OpenFileError = { type: 'problem', problem: { type: 'too-large', max, unpacked: false } };
+      const reason: OpenFileError = {
+        type: 'problem',
+        problem: { type: 'too-large', max, unpacked: false },
+      };
       // Only logs are read that are larger.
       return file.size > LOG_BYTES_MAX ? refuse(file.name, reason) : openLogs([file], reason);
     }
@@ -44,14 +56,23 @@ export function pageActions(tools: ActionContext) {
     if (bytes === undefined) return refuse(file.name, { type: 'unreadable' });
     const text = new TextDecoder().decode(bytes);
     if (isProgressFile(text)) return openProgress(file.name, text);
-    const answer = await env.controller.openFile(file.name, new Uint8Array(bytes), store.getState().terminals.active);
-    const other = answer.type === 'error' && answer.reason.type === 'other' ? answer.reason.kind : undefined;
+    const answer = await env.controller.openFile(
+      file.name,
+      new Uint8Array(bytes),
+      store.getState().terminals.active,
+    );
+    const other =
+      answer.type === 'error' && answer.reason.type === 'other' ? answer.reason.kind : undefined;
     if (other === 'snapshot') openSnapshot(file);
     else if (answer.type === 'lesson') lessonActions(tools).openLessonText(file.name, answer.text);
     else if (other === 'history') openHistory(file.name, new Uint8Array(bytes));
     else if (other === 'member-log') openLogs([file]);
     // A log may be large unpacked, and have bytes that no other text has.
-    else if (answer.type === 'error' && answer.reason.type === 'problem' && answer.reason.problem.type !== 'empty')
+    else if (
+      answer.type === 'error' &&
+      answer.reason.type === 'problem' &&
+      answer.reason.problem.type !== 'empty'
+    )
       openLogs([file], answer.reason);
     else if (answer.type === 'error') refuse(file.name, answer.reason);
     else store.setState({ unopened: undefined, dialog: undefined });
@@ -105,8 +126,14 @@ export function pageActions(tools: ActionContext) {
      * commands alone do not lead to.
      */
     sharedRun: async (playing: boolean) => {
-      const { fragment, fragmentLength, file } = await env.controller.share(viewOf(store.getState(), playing));
-      return { address: fragment === undefined ? undefined : env.addressWith(fragment), length: fragmentLength, file };
+      const { fragment, fragmentLength, file } = await env.controller.share(
+        viewOf(store.getState(), playing),
+      );
+      return {
+        address: fragment === undefined ? undefined : env.addressWith(fragment),
+        length: fragmentLength,
+        file,
+      };
     },
     /** Opens what is shown in a page of its own. */
     openWhole: () => {
@@ -156,7 +183,14 @@ export function pageActions(tools: ActionContext) {
     copy: env.copy,
     deleteStored: () => {
       const preferences = readPreferences(undefined);
-      store.setState({ preferences, course: NO_PROGRESS, dialog: undefined, notices: [], requests: [], terminals: FIRST_TABS });
+      store.setState({
+        preferences,
+        course: NO_PROGRESS,
+        dialog: undefined,
+        notices: [],
+        requests: [],
+        terminals: FIRST_TABS,
+      });
       // After the change of state, which is itself stored.
       forgetPreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);

@@ -42,7 +42,9 @@ export function followRelated({ env, store, send }: ActionContext): void {
     try {
       const { causes, effects, entries, instants } = await env.controller.related(root);
       if (isSameSelection(rootOf(store.getState()), root))
-        store.setState({ related: { causes: new Set(causes), effects: new Set(effects), entries, instants } });
+        store.setState({
+          related: { causes: new Set(causes), effects: new Set(effects), entries, instants },
+        });
     } finally {
       asking = false;
     }
@@ -58,7 +60,10 @@ export function followRelated({ env, store, send }: ActionContext): void {
   };
   store.subscribe((state, before) => {
     if (state.selected !== before.selected || state.pointed !== before.pointed) look();
-    else if (state.frame?.now !== before.frame?.now || state.frame?.playing !== before.frame?.playing) {
+    else if (
+      state.frame?.now !== before.frame?.now ||
+      state.frame?.playing !== before.frame?.playing
+    ) {
       if (asked === undefined) return;
       const stands = state.frame?.playing !== true;
       if (asking) isStale ||= stands;

@@ -35,7 +35,9 @@ export function requestActions({ env, store, send }: ActionContext) {
       if (request !== undefined) send(env.controller.interrupt(request.terminal));
     },
     clearRequests: () => {
-      store.setState((state) => ({ requests: state.requests.filter((request) => request.output.busy) }));
+      store.setState((state) => ({
+        requests: state.requests.filter((request) => request.output.busy),
+      }));
     },
     setEndpoint: (endpoint: string) => {
       store.setState({ endpoint });

@@ -7,7 +7,10 @@ import { readView, type SharedLook } from '#web/store/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
 
 /** A run that was given away is looked at as the giver did. */
-function openLook({ exclusively, prefer, send }: ActionContext, { at, playing, takes, preferences }: SharedLook): void {
+function openLook(
+  { exclusively, prefer, send }: ActionContext,
+  { at, playing, takes, preferences }: SharedLook,
+): void {
   prefer(preferences);
   if (at === undefined) return;
   // One after the other: letting time run cancels a seek that is under way.
@@ -37,7 +40,10 @@ export function runActions(tools: ActionContext) {
     fail: (reason: string) => store.setState({ phase: 'failed', failure: reason }),
     open: (options: BootOptions) => {
       begunWith = options.fragment;
-      const booted = env.controller.boot({ ...options, newcomer: !store.getState().preferences.seen.includes('put') }, receive);
+      const booted = env.controller.boot(
+        { ...options, newcomer: !store.getState().preferences.seen.includes('put') },
+        receive,
+      );
       send(booted);
       if (options.fragment === '') return;
       // The first update has the link's moment.
@@ -51,12 +57,22 @@ export function runActions(tools: ActionContext) {
     openAgain: () => {
       store.setState({ selected: undefined });
       // Without a link, or with one that cannot be read, the start is a new cluster.
-      send(env.controller.openRun(begunWith).then(({ type }) => (type === 'error' ? env.controller.newRun({}) : undefined)));
+      send(
+        env.controller
+          .openRun(begunWith)
+          .then(({ type }) => (type === 'error' ? env.controller.newRun({}) : undefined)),
+      );
     },
     /** @param at what to look at there (virtual µs); undefined: its head */
     goToBranch: (id: number, at?: number) => {
       store.setState({ dialog: undefined });
-      send(exclusively((controller) => controller.switchBranch(id).then(() => (at === undefined ? undefined : controller.seek(at)))));
+      send(
+        exclusively((controller) =>
+          controller
+            .switchBranch(id)
+            .then(() => (at === undefined ? undefined : controller.seek(at))),
+        ),
+      );
     },
     renameBranch: (id: number, name: string) => send(env.controller.renameBranch(id, name)),
     deleteBranch: (id: number) => send(env.controller.deleteBranch(id)),
@@ -73,7 +89,8 @@ export function runActions(tools: ActionContext) {
     deleteBookmark: (id: number) => send(env.controller.deleteBookmark(id)),
     addBreakpoint: (condition: string) => env.controller.addBreakpoint(condition),
     removeBreakpoint: (id: number) => send(env.controller.removeBreakpoint(id)),
-    enableBreakpoint: (id: number, enabled: boolean) => send(env.controller.enableBreakpoint(id, enabled)),
+    enableBreakpoint: (id: number, enabled: boolean) =>
+      send(env.controller.enableBreakpoint(id, enabled)),
     logWindow: (query: LogQuery) => env.controller.log(query),
     /** Asks why, and what a run was like in detail; changes nothing. */
     explainer: env.controller,
@@ -81,6 +98,8 @@ export function runActions(tools: ActionContext) {
     attach: env.attach,
     /** Returns the URL at which programs on this machine reach a member, if the page has client ports. */
     hostUrlOf: (member: number): string | undefined =>
-      env.clientPort === undefined ? undefined : `http://127.0.0.1:${hostPortOf(member, env.clientPort)}`,
+      env.clientPort === undefined
+        ? undefined
+        : `http://127.0.0.1:${hostPortOf(member, env.clientPort)}`,
   };
 }

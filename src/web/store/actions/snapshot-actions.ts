@@ -37,7 +37,9 @@ export function snapshotActions({ env, store }: ActionContext) {
     store.setState({ snapshot, dialog: 'snapshot', unopened: undefined });
     void asked.answer.then((answer) => {
       // Another one may have been asked for meanwhile.
-      store.setState((state) => (state.snapshot === snapshot ? { snapshot: { ...snapshot, answer } } : {}));
+      store.setState((state) =>
+        state.snapshot === snapshot ? { snapshot: { ...snapshot, answer } } : {},
+      );
     });
   };
   return {

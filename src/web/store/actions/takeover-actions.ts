@@ -7,7 +7,11 @@ import { withPlayers, type Grade } from '#web/store/takeover-game.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
 /** What waits for an answer; nothing while the past is looked at, or before the last answer was read. */
-export const askedNow = ({ takeover, frame, game }: Pick<PlaygroundState, 'takeover' | 'frame' | 'game'>): DecisionPrompt | undefined =>
+export const askedNow = ({
+  takeover,
+  frame,
+  game,
+}: Pick<PlaygroundState, 'takeover' | 'frame' | 'game'>): DecisionPrompt | undefined =>
   frame?.looking === true || game.isTold ? undefined : takeover?.asked;
 
 export function takeoverActions({ env, store, send }: ActionContext) {
@@ -36,7 +40,10 @@ export function takeoverActions({ env, store, send }: ActionContext) {
     },
     namePlayer: (index: number, name: string) => {
       store.setState(({ game }) => ({
-        game: { ...game, players: game.players.map((player, i) => (i === index ? { ...player, name } : player)) },
+        game: {
+          ...game,
+          players: game.players.map((player, i) => (i === index ? { ...player, name } : player)),
+        },
       }));
     },
   };

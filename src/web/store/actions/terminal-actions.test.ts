@@ -33,7 +33,11 @@ describe('the terminal', () => {
   });
 
   it('joins output that arrives in pieces', () => {
-    const state = withOutput(withOutput(withOutput(EMPTY_TERMINAL, 'he', false), 'llo\nwor', false), 'ld\n', false);
+    const state = withOutput(
+      withOutput(withOutput(EMPTY_TERMINAL, 'he', false), 'llo\nwor', false),
+      'ld\n',
+      false,
+    );
     expect(linesOf(state).map((line) => line.text)).toEqual(['hello', 'world']);
   });
 
@@ -47,7 +51,9 @@ describe('the terminal', () => {
     const before = withOutput(EMPTY_TERMINAL, 'x\n'.repeat(5 * BLOCK_LINES + 7), false);
     const after = withOutput(before, 'y\n', false);
     expect(after.blocks.slice(0, -1).every((block, i) => block === before.blocks[i])).toBe(true);
-    expect(linesOf(after).map((line) => line.id)).toEqual([...Array(5 * BLOCK_LINES + 8).keys()].map((i) => i + 1));
+    expect(linesOf(after).map((line) => line.id)).toEqual(
+      [...Array(5 * BLOCK_LINES + 8).keys()].map((i) => i + 1),
+    );
   });
 
   it('has tabs with screens of their own', () => {
@@ -58,8 +64,12 @@ describe('the terminal', () => {
     const { active } = store.getState().terminals;
     expect(active).toBe('terminal-2');
     actions.type(active, 'etcdctl watch a');
-    actions.receive(update({ terminal: [{ type: 'output', terminal: active, stderr: false, text: 'PUT\n' }] }));
-    expect(transcriptText(screenOf(store.getState().terminals, active))).toBe('etcd-1 $ etcdctl watch a\nPUT');
+    actions.receive(
+      update({ terminal: [{ type: 'output', terminal: active, stderr: false, text: 'PUT\n' }] }),
+    );
+    expect(transcriptText(screenOf(store.getState().terminals, active))).toBe(
+      'etcd-1 $ etcdctl watch a\nPUT',
+    );
     expect(transcriptText(screenOf(store.getState().terminals, 'main'))).toBe('');
     actions.closeTerminal(active);
     expect(sent).toEqual(['execute terminal-2 etcdctl watch a', 'interrupt terminal-2']);
@@ -77,7 +87,12 @@ describe('the terminal', () => {
 
   it('leaves it to the page to ask for time for a click, until time runs', () => {
     const { store, actions } = testPlayground();
-    actions.receive(update({ frame: frame({ playing: false }), terminal: [{ type: 'needs-time', terminal: 'page' }] }));
+    actions.receive(
+      update({
+        frame: frame({ playing: false }),
+        terminal: [{ type: 'needs-time', terminal: 'page' }],
+      }),
+    );
     expect(store.getState().needsTime).toBe(true);
     actions.receive(update({ frame: frame({ playing: true }) }));
     expect(store.getState().needsTime).toBe(false);

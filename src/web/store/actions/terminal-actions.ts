@@ -2,8 +2,19 @@
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { withMilestone } from '#web/store/milestones.ts';
-import { EMPTY_TERMINAL, transcriptText, withEntered, type TerminalState } from '#web/store/terminal/terminal-history.ts';
-import { screenOf, withNewTab, withScreen, withoutTab, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
+import {
+  EMPTY_TERMINAL,
+  transcriptText,
+  withEntered,
+  type TerminalState,
+} from '#web/store/terminal/terminal-history.ts';
+import {
+  screenOf,
+  withNewTab,
+  withScreen,
+  withoutTab,
+  type TerminalTabs,
+} from '#web/store/terminal/terminal-tabs.ts';
 
 /** Pasted lines that may wait for the one before them. */
 const QUEUE_MAX = 500;
@@ -25,7 +36,12 @@ export function terminalActions({ env, store, send }: ActionContext) {
     }
     const empty = line.trim() === '';
     change(name, (screen) => ({ ...withEntered(screen, line, 'input'), busy: !empty }));
-    store.setState((state) => ({ preferences: { ...state.preferences, seen: withMilestone(state.preferences.seen, 'terminal') } }));
+    store.setState((state) => ({
+      preferences: {
+        ...state.preferences,
+        seen: withMilestone(state.preferences.seen, 'terminal'),
+      },
+    }));
     if (!empty) send(env.controller.execute(name, line));
   };
   const advance = (): void => {
@@ -71,7 +87,8 @@ export function terminalActions({ env, store, send }: ActionContext) {
     splitTerminals: (split: boolean) => {
       tabs((old) => ({ ...old, split }));
     },
-    complete: (name: string, line: string, cursor: number) => env.controller.complete(name, line, cursor),
+    complete: (name: string, line: string, cursor: number) =>
+      env.controller.complete(name, line, cursor),
     cleanPaste: (text: string) => env.controller.cleanPaste(text),
     /** The scrollback as text. */
     transcript: (name: string) => transcriptText(screenOf(store.getState().terminals, name)),

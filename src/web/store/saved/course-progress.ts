@@ -74,7 +74,10 @@ export function readProgress(storage: PreferenceStorage | undefined): CourseProg
 }
 
 /** Writes it; a browser that refuses loses only the memory of it. */
-export function writeProgress(storage: PreferenceStorage | undefined, progress: CourseProgress): void {
+export function writeProgress(
+  storage: PreferenceStorage | undefined,
+  progress: CourseProgress,
+): void {
   try {
     if (progress === NO_PROGRESS) storage?.removeItem(NAME);
     else storage?.setItem(NAME, JSON.stringify({ version: VERSION, ...progress }));
@@ -84,22 +87,43 @@ export function writeProgress(storage: PreferenceStorage | undefined, progress: 
 }
 
 /** Applies one tab's change to the stored progress. A lesson that any tab has finished stays finished. */
-export function mergeProgress(stored: CourseProgress, before: CourseProgress, after: CourseProgress): CourseProgress {
+export function mergeProgress(
+  stored: CourseProgress,
+  before: CourseProgress,
+  after: CourseProgress,
+): CourseProgress {
   if (after === NO_PROGRESS) return NO_PROGRESS;
   const lessons = Object.entries(mergeChanges(stored.lessons, before.lessons, after.lessons)).map(
-    ([name, lesson]) => [name, { ...stored.lessons[name], ...lesson, done: lesson.done || stored.lessons[name]?.done === true }] as const,
+    ([name, lesson]) =>
+      [
+        name,
+        {
+          ...stored.lessons[name],
+          ...lesson,
+          done: lesson.done || stored.lessons[name]?.done === true,
+        },
+      ] as const,
   );
   return { ...mergeChanges(stored, before, after), lessons: Object.fromEntries(lessons) };
 }
 
 /** What was answered first counts, until the lesson is begun anew. */
-export function withAnswers(progress: CourseProgress, name: string, answers: FirstAnswers): CourseProgress {
+export function withAnswers(
+  progress: CourseProgress,
+  name: string,
+  answers: FirstAnswers,
+): CourseProgress {
   const known = progress.lessons[name] ?? { beat: 0, done: false };
   return { ...progress, lessons: { ...progress.lessons, [name]: { ...known, answers } } };
 }
 
 /** A beat was reached, or the lesson seen to its end. */
-export function withStep(progress: CourseProgress, name: string, beat: number, done = false): CourseProgress {
+export function withStep(
+  progress: CourseProgress,
+  name: string,
+  beat: number,
+  done = false,
+): CourseProgress {
   const known = progress.lessons[name];
   const now = { ...known, beat: done ? 0 : beat, done: done || known?.done === true };
   return {

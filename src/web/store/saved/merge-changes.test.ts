@@ -5,11 +5,20 @@ import { testPlayground } from '#web/store/testing/test-playground.ts';
 
 function twoTabs() {
   const stored = new Map<string, string>();
-  const storage = { getItem: (name: string) => stored.get(name) ?? null, setItem: () => undefined, removeItem: () => undefined };
+  const storage = {
+    getItem: (name: string) => stored.get(name) ?? null,
+    setItem: () => undefined,
+    removeItem: () => undefined,
+  };
   return { storage, first: testPlayground({ stored }), second: testPlayground({ stored }) };
 }
 
-function reach({ store }: ReturnType<typeof testPlayground>, lesson: string, step: number, done = false): void {
+function reach(
+  { store }: ReturnType<typeof testPlayground>,
+  lesson: string,
+  step: number,
+  done = false,
+): void {
   store.setState(({ course }) => ({ course: withStep(course, lesson, step, done) }));
 }
 
@@ -20,7 +29,10 @@ describe('two tabs', () => {
     reach(second, 'b', 5, true);
     reach(second, 'a', 5, true);
     reach(first, 'a', 2);
-    expect(readProgress(storage).lessons).toEqual({ a: { beat: 2, done: true }, b: { beat: 0, done: true } });
+    expect(readProgress(storage).lessons).toEqual({
+      a: { beat: 2, done: true },
+      b: { beat: 0, done: true },
+    });
   });
 
   it('do not bring back progress that one of them deleted', () => {
@@ -39,7 +51,12 @@ describe('two tabs', () => {
     const stored = new Map(first.stored);
     first.readStorage();
     const course = { lessons: { a: { done: true } } };
-    expect(first.store.getState()).toMatchObject({ course, theme: 'dark', language: 'zh', preferences: { terminal: false } });
+    expect(first.store.getState()).toMatchObject({
+      course,
+      theme: 'dark',
+      language: 'zh',
+      preferences: { terminal: false },
+    });
     expect(first.stored).toEqual(stored);
   });
 

@@ -4,5 +4,10 @@
  */
 export function mergeChanges<T extends object>(stored: T, before: T, after: T): T {
   const previous = new Map<string, unknown>(Object.entries(before));
-  return { ...stored, ...Object.fromEntries(Object.entries(after).filter(([name, value]) => value !== previous.get(name))) };
+  return {
+    ...stored,
+    ...Object.fromEntries(
+      Object.entries(after).filter(([name, value]) => value !== previous.get(name)),
+    ),
+  };
 }

@@ -67,8 +67,10 @@ export interface PreferenceStorage {
 
 const NAME = 'etcd-playground';
 
-const oneOf = <T extends string>(value: unknown, choices: readonly T[]): T | undefined => choices.find((choice) => choice === value);
-const flag = (value: unknown, otherwise: boolean): boolean => (typeof value === 'boolean' ? value : otherwise);
+const oneOf = <T extends string>(value: unknown, choices: readonly T[]): T | undefined =>
+  choices.find((choice) => choice === value);
+const flag = (value: unknown, otherwise: boolean): boolean =>
+  typeof value === 'boolean' ? value : otherwise;
 
 /** Tabs as they were called before keep their visitors. */
 function sidePanelTabOf(value: unknown): SidePanelTab {
@@ -124,7 +126,10 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
 }
 
 /** Writes them; a browser that refuses loses only the memory of them. */
-export function writePreferences(storage: PreferenceStorage | undefined, preferences: Preferences): void {
+export function writePreferences(
+  storage: PreferenceStorage | undefined,
+  preferences: Preferences,
+): void {
   try {
     storage?.setItem(NAME, JSON.stringify(preferences));
   } catch {

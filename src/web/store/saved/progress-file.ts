@@ -5,19 +5,29 @@
  */
 
 import { fieldsOf } from '#base/serializable.ts';
-import { type CourseProgress, type LessonProgress, lessonFrom, LESSONS_MAX } from '#web/store/saved/course-progress.ts';
+import {
+  type CourseProgress,
+  type LessonProgress,
+  lessonFrom,
+  LESSONS_MAX,
+} from '#web/store/saved/course-progress.ts';
 
 const MARK = 'etcd-playground course';
 const FORM = 1;
 
 /** Whether a text is meant as one, by its first name. */
-export const isProgressFile = (text: string): boolean => text.trimStart().startsWith('{') && text.slice(0, 200).includes(`"${MARK}"`);
+export const isProgressFile = (text: string): boolean =>
+  text.trimStart().startsWith('{') && text.slice(0, 200).includes(`"${MARK}"`);
 
 export const progressToFile = ({ lessons, last }: CourseProgress): string =>
   `${JSON.stringify({ [MARK]: FORM, last, lessons }, undefined, 2)}\n`;
 
 export type ReadProgress =
-  | { readonly type: 'ok'; readonly lessons: CourseProgress['lessons']; readonly last: string | undefined }
+  | {
+      readonly type: 'ok';
+      readonly lessons: CourseProgress['lessons'];
+      readonly last: string | undefined;
+    }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 const wrong = (where: string, message: string): ReadProgress => ({ type: 'error', where, message });
@@ -30,12 +40,14 @@ export function readProgressFile(text: string): ReadProgress {
     return wrong('', 'it is progress in the course, but its JSON is damaged or cut short');
   }
   if (typeof file[MARK] === 'object') return wrong(MARK, 'it must be a number');
-  if (file[MARK] !== FORM) return wrong(MARK, `this page reads form ${FORM}, not ${JSON.stringify(file[MARK])}`);
+  if (file[MARK] !== FORM)
+    return wrong(MARK, `this page reads form ${FORM}, not ${JSON.stringify(file[MARK])}`);
   const { lessons, last } = file;
   if (typeof lessons !== 'object' || lessons === null || Array.isArray(lessons))
     return wrong('lessons', 'it must hold the lessons by their names');
   const entries = Object.entries(lessons);
-  if (entries.length > LESSONS_MAX) return wrong('lessons', `there are ${entries.length}, and at most ${LESSONS_MAX} can be read`);
+  if (entries.length > LESSONS_MAX)
+    return wrong('lessons', `there are ${entries.length}, and at most ${LESSONS_MAX} can be read`);
   for (const [name, value] of entries) {
     const { beat, done } = fieldsOf(value);
     if (typeof beat !== 'number' || !Number.isSafeInteger(beat) || beat < 0)
@@ -60,11 +72,16 @@ const joined = (own: LessonProgress | undefined, other: LessonProgress): LessonP
 };
 
 /** Adds what was read to what is there: nothing that was done gets lost. */
-export const joinProgress = (own: CourseProgress, read: Pick<CourseProgress, 'lessons' | 'last'>): CourseProgress => ({
+export const joinProgress = (
+  own: CourseProgress,
+  read: Pick<CourseProgress, 'lessons' | 'last'>,
+): CourseProgress => ({
   ...own,
   last: own.last ?? read.last,
   lessons: {
     ...own.lessons,
-    ...Object.fromEntries(Object.entries(read.lessons).map(([name, other]) => [name, joined(own.lessons[name], other)])),
+    ...Object.fromEntries(
+      Object.entries(read.lessons).map(([name, other]) => [name, joined(own.lessons[name], other)]),
+    ),
   },
 });

@@ -3,10 +3,19 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { mergeProgress, readProgress, writeProgress } from '#web/store/saved/course-progress.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
-import { readPreferences, writePreferences, type Preferences, type PreferenceStorage } from '#web/store/saved/preferences.ts';
+import {
+  readPreferences,
+  writePreferences,
+  type Preferences,
+  type PreferenceStorage,
+} from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
-function mergePreferences(stored: Preferences, before: Preferences, after: Preferences): Preferences {
+function mergePreferences(
+  stored: Preferences,
+  before: Preferences,
+  after: Preferences,
+): Preferences {
   return {
     ...mergeChanges(stored, before, after),
     sizes: mergeChanges(stored.sizes, before.sizes, after.sizes),
@@ -15,14 +24,21 @@ function mergePreferences(stored: Preferences, before: Preferences, after: Prefe
 }
 
 /** Stores each change of the state. Returns a function that takes over the changes of other tabs. */
-export function syncWithStorage(store: StoreApi<PlaygroundState>, storage: PreferenceStorage | undefined): () => void {
+export function syncWithStorage(
+  store: StoreApi<PlaygroundState>,
+  storage: PreferenceStorage | undefined,
+): () => void {
   // Writing back what was just read would notify the other tabs again.
   let isReading = false;
   store.subscribe(({ preferences, course }, before) => {
     if (isReading) return;
     if (preferences !== before.preferences)
-      writePreferences(storage, mergePreferences(readPreferences(storage), before.preferences, preferences));
-    if (course !== before.course) writeProgress(storage, mergeProgress(readProgress(storage), before.course, course));
+      writePreferences(
+        storage,
+        mergePreferences(readPreferences(storage), before.preferences, preferences),
+      );
+    if (course !== before.course)
+      writeProgress(storage, mergeProgress(readProgress(storage), before.course, course));
   });
   return () => {
     // Each tab keeps its own layout: panels must not open or move because of another window.

@@ -5,7 +5,8 @@
 
 /* eslint-disable no-control-regex */
 const CLEAR = /\u001b\[[23]J|\u001bc/g;
-const CODE = /\u001b(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007\u001b]*(?:\u0007|\u001b\\)|[ -/]*[0-Z\\^-~])/g;
+const CODE =
+  /\u001b(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007\u001b]*(?:\u0007|\u001b\\)|[ -/]*[0-Z\\^-~])/g;
 /** A code whose end is still to come, or a return that may belong to a line end. */
 const BEGUN = /(?:\r|\u001b(?:\[[0-?]*[ -/]*|\][^\u0007\u001b]*\u001b?|[ -/]*))$/;
 const UNSEEN = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/g;
@@ -28,9 +29,15 @@ export function readPrinted(text: string): Printed {
   const held = begun.length > CODE_MAX ? '' : begun;
   const whole = text.slice(0, text.length - begun.length);
   const pieces = whole.split(CLEAR);
-  return { clears: pieces.length > 1, text: (pieces.at(-1) ?? '').replace(CODE, '').replace(UNSEEN, ''), held };
+  return {
+    clears: pieces.length > 1,
+    text: (pieces.at(-1) ?? '').replace(CODE, '').replace(UNSEEN, ''),
+    held,
+  };
 }
 
 /** A line as it is seen after its returns: what follows one is written over what stood there. */
 export const overwritten = (line: string): string =>
-  line.includes('\r') ? line.split('\r').reduce((seen, part) => part + seen.slice(part.length)) : line;
+  line.includes('\r')
+    ? line.split('\r').reduce((seen, part) => part + seen.slice(part.length))
+    : line;

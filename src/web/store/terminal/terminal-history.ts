@@ -88,9 +88,15 @@ function extended(state: TerminalState, text: string): TerminalState {
 }
 
 /** A line was entered, or sent by a click. A text of several lines is shown as several. */
-export function withEntered(state: TerminalState, text: string, kind: 'input' | 'click'): TerminalState {
+export function withEntered(
+  state: TerminalState,
+  text: string,
+  kind: 'input' | 'click',
+): TerminalState {
   const typed =
-    kind === 'input' && text.trim() !== '' && state.typed.at(-1) !== text ? [...state.typed, text].slice(-TYPED_MAX) : state.typed;
+    kind === 'input' && text.trim() !== '' && state.typed.at(-1) !== text
+      ? [...state.typed, text].slice(-TYPED_MAX)
+      : state.typed;
   const lines = text.split('\n').map((piece) => ({ kind, text: piece }));
   return { ...appended({ ...state, open: false }, lines), typed };
 }
@@ -98,22 +104,33 @@ export function withEntered(state: TerminalState, text: string, kind: 'input' | 
 /** Output arrived, perhaps in the middle of a line. */
 export function withOutput(before: TerminalState, printed: string, stderr: boolean): TerminalState {
   const { clears, text, held } = readPrinted(before.held + printed);
-  const state = { ...before, held, ...(clears ? { blocks: EMPTY_TERMINAL.blocks, open: false } : {}) };
+  const state = {
+    ...before,
+    held,
+    ...(clears ? { blocks: EMPTY_TERMINAL.blocks, open: false } : {}),
+  };
   if (text === '') return state;
   const kind: TerminalLineKind = stderr ? 'error' : 'output';
   const open = !text.endsWith('\n');
-  const pieces = (open ? text : text.slice(0, -1)).split('\n').map((piece) => ({ kind, text: piece }));
+  const pieces = (open ? text : text.slice(0, -1))
+    .split('\n')
+    .map((piece) => ({ kind, text: piece }));
   const goesOn = state.open && lastLine(state)?.kind === kind;
   const [first, ...rest] = pieces;
-  const seen = (lines: readonly NewLine[]): readonly NewLine[] => lines.map((line) => ({ ...line, text: overwritten(line.text) }));
-  const next = goesOn ? appended(extended(state, first?.text ?? ''), seen(rest)) : appended(state, seen(pieces));
+  const seen = (lines: readonly NewLine[]): readonly NewLine[] =>
+    lines.map((line) => ({ ...line, text: overwritten(line.text) }));
+  const next = goesOn
+    ? appended(extended(state, first?.text ?? ''), seen(rest))
+    : appended(state, seen(pieces));
   return { ...next, open };
 }
 
-const lastLine = (state: TerminalState): TerminalLine | undefined => state.blocks.at(-1)?.lines.at(-1);
+const lastLine = (state: TerminalState): TerminalLine | undefined =>
+  state.blocks.at(-1)?.lines.at(-1);
 
 /** All lines, oldest first. */
-export const linesOf = (state: TerminalState): readonly TerminalLine[] => state.blocks.flatMap((block) => block.lines);
+export const linesOf = (state: TerminalState): readonly TerminalLine[] =>
+  state.blocks.flatMap((block) => block.lines);
 
 /** What a request printed so far, as one text. */
 export function outputText(state: TerminalState): string {
@@ -126,11 +143,17 @@ export function outputText(state: TerminalState): string {
 /** The whole scrollback as text: what is saved as a transcript. */
 export function transcriptText(state: TerminalState): string {
   return linesOf(state)
-    .map((line) => (line.kind === 'input' || line.kind === 'click' ? `${line.prompt} ${line.text}` : line.text))
+    .map((line) =>
+      line.kind === 'input' || line.kind === 'click' ? `${line.prompt} ${line.text}` : line.text,
+    )
     .join('\n');
 }
 
 /** The newest typed line that holds `text`, before the `skip` newer ones that do. */
-export function searchTyped(typed: readonly string[], text: string, skip: number): string | undefined {
+export function searchTyped(
+  typed: readonly string[],
+  text: string,
+  skip: number,
+): string | undefined {
   return text === '' ? undefined : typed.filter((line) => line.includes(text)).at(-1 - skip);
 }

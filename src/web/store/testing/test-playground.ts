@@ -96,7 +96,9 @@ export function testPlayground({
   const note =
     (name: string) =>
     async (...args: readonly unknown[]): Promise<void> => {
-      const said = args.filter((arg) => typeof arg !== 'function').map((arg) => (typeof arg === 'string' ? arg : JSON.stringify(arg)));
+      const said = args
+        .filter((arg) => typeof arg !== 'function')
+        .map((arg) => (typeof arg === 'string' ? arg : JSON.stringify(arg)));
       sent.push([name, ...said].join(' '));
     };
   const answers: Partial<Mutable<SimController>> = {
@@ -124,7 +126,10 @@ export function testPlayground({
     judgeDrawing: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
-    lessons: { names: ['01-one', '02-two'], text: async (name) => (name === '02-two' ? 'lesson: Two' : undefined) },
+    lessons: {
+      names: ['01-one', '02-two'],
+      text: async (name) => (name === '02-two' ? 'lesson: Two' : undefined),
+    },
     wall: () => 0,
     copy: async () => true,
     addressWith: (fragment) => `https://example.org/#${fragment}`,

@@ -7,7 +7,13 @@ import { pipeline } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { KVService } from '#etcd/api/rpc.ts';
-import { MEGABYTE, put, rangeOf, type Target, type Workload } from '#node/server/testing/soak/workload.ts';
+import {
+  MEGABYTE,
+  put,
+  rangeOf,
+  type Target,
+  type Workload,
+} from '#node/server/testing/soak/workload.ts';
 
 const HOST = '127.0.0.1';
 const TIMEOUTS = ['--dial-timeout=10m', '--command-timeout=10m', '--keepalive-timeout=10m'];
@@ -32,7 +38,11 @@ async function startProxy(endpoint: string, isSlow: boolean) {
   });
   await once(server.listen(0, HOST), 'listening');
   const { port } = server.address() as AddressInfo; // a TCP server
-  return { address: `${HOST}:${port}`, connections: () => connections, close: () => server.close() };
+  return {
+    address: `${HOST}:${port}`,
+    connections: () => connections,
+    close: () => server.close(),
+  };
 }
 
 /** Counts the bytes of values in the output, until there are enough or the output ends. */
@@ -46,21 +56,32 @@ async function countValueBytes(output: AsyncIterable<Buffer>, wanted: number): P
 }
 
 /** Reads large values with `etcdctl get`, and then as events with `etcdctl watch`. */
-async function readLargeValues(program: string, { endpoint, dial, scale }: Target, isSlow: boolean): Promise<unknown> {
+async function readLargeValues(
+  program: string,
+  { endpoint, dial, scale }: Target,
+  isSlow: boolean,
+): Promise<unknown> {
   const client = dial();
   const prefix = isSlow ? 'go-slow/' : 'go-fast/';
   const count = 2 * scale;
   for (let index = 0; index < count; index++) await put(client, `${prefix}${index}`, MEGABYTE);
-  const revision = (await client.ask(KVService.Range, rangeOf(`${prefix}0`))).messages[0]?.kvs[0]?.modRevision;
+  const revision = (await client.ask(KVService.Range, rangeOf(`${prefix}0`))).messages[0]?.kvs[0]
+    ?.modRevision;
 
   const read = async (command: readonly string[]): Promise<unknown> => {
     const proxy = await startProxy(endpoint, isSlow);
-    const child = spawn(program, [`--endpoints=${proxy.address}`, ...TIMEOUTS, ...command, '--prefix', prefix], {
-      env: { ETCDCTL_API: '3' },
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
+    const child = spawn(
+      program,
+      [`--endpoints=${proxy.address}`, ...TIMEOUTS, ...command, '--prefix', prefix],
+      {
+        env: { ETCDCTL_API: '3' },
+        stdio: ['ignore', 'pipe', 'ignore'],
+      },
+    );
     try {
-      const missing = count * MEGABYTE - (await countValueBytes(isSlow ? slowly(child.stdout) : child.stdout, count * MEGABYTE));
+      const missing =
+        count * MEGABYTE -
+        (await countValueBytes(isSlow ? slowly(child.stdout) : child.stdout, count * MEGABYTE));
       return { missing, connections: proxy.connections() };
     } finally {
       child.kill('SIGKILL');

@@ -17,7 +17,8 @@ import {
   type Workload,
 } from '#node/server/testing/soak/workload.ts';
 
-const ping = (client: GrpcClient): Promise<unknown> => new Promise((resolve) => client.session.ping(resolve));
+const ping = (client: GrpcClient): Promise<unknown> =>
+  new Promise((resolve) => client.session.ping(resolve));
 
 /** Starts to read a key, and stops reading once the response has begun. */
 async function stalledRange(client: GrpcClient, key: string) {
@@ -49,10 +50,16 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
         statuses.push(await put(client, 'large', MEGABYTE));
         const reads = times(4, () => client.ask(KVService.Range, rangeOf('large')));
         statuses.push(...(await Promise.all(times(2, () => put(client, 'large', MEGABYTE)))));
-        sizes.push(...(await Promise.all(reads)).map(({ messages }) => messages[0]?.kvs[0]?.value.length));
+        sizes.push(
+          ...(await Promise.all(reads)).map(({ messages }) => messages[0]?.kvs[0]?.value.length),
+        );
       }
       const events = await eventSizes(stream, 3 * scale);
-      return { statuses: distinct(statuses), sizes: distinct([...sizes, ...events]), missing: 3 * scale - events.length };
+      return {
+        statuses: distinct(statuses),
+        sizes: distinct([...sizes, ...events]),
+        missing: 3 * scale - events.length,
+      };
     },
     expected: { statuses: [0], sizes: [MEGABYTE], missing: 0 },
   },
@@ -60,7 +67,11 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
     name: 'requests that are too large',
     async run({ dial }) {
       const client = dial();
-      return [await put(client, 'huge', 2 * MEGABYTE), await put(client, 'huge', 3 * MEGABYTE), await put(client, 'huge')];
+      return [
+        await put(client, 'huge', 2 * MEGABYTE),
+        await put(client, 'huge', 3 * MEGABYTE),
+        await put(client, 'huge'),
+      ];
     },
     expected: [3, 8, 0],
   },
@@ -73,7 +84,10 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
       const meanwhile = await put(client, 'meanwhile');
       for (const { stream } of calls) stream.resume();
       const replies = await Promise.all(calls.map(({ ended }) => ended));
-      return { meanwhile, sizes: distinct(replies.map(({ messages }) => messages[0]?.kvs[0]?.value.length)) };
+      return {
+        meanwhile,
+        sizes: distinct(replies.map(({ messages }) => messages[0]?.kvs[0]?.value.length)),
+      };
     },
     expected: { meanwhile: 0, sizes: [MEGABYTE] },
   },
@@ -83,7 +97,8 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
       const [reader, writer] = [dial(), dial()];
       const stream = await watch(reader, 'slow');
       stream.stream.pause();
-      for (let round = 0; round < 6 * scale; round++) await Promise.all(times(50, () => put(writer, 'slow', 2000)));
+      for (let round = 0; round < 6 * scale; round++)
+        await Promise.all(times(50, () => put(writer, 'slow', 2000)));
       stream.stream.resume();
       return 300 * scale - (await eventSizes(stream, 300 * scale)).length;
     },
@@ -99,7 +114,12 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
       await stream.until(count);
       await put(client, 'shared');
       await stream.until(2 * count);
-      return count - distinct(stream.messages.filter(({ events }) => events.length === 1).map(({ watchId }) => watchId)).length;
+      return (
+        count -
+        distinct(
+          stream.messages.filter(({ events }) => events.length === 1).map(({ watchId }) => watchId),
+        ).length
+      );
     },
     expected: 0,
   },
@@ -109,7 +129,9 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
       const client = dial();
       const streams = await Promise.all(times(1500 * scale, () => watch(client, 'streams')));
       await put(client, 'streams');
-      const events = await Promise.all(streams.map(async (stream) => (await eventSizes(stream, 1)).length));
+      const events = await Promise.all(
+        streams.map(async (stream) => (await eventSizes(stream, 1)).length),
+      );
       for (const { stream } of streams) stream.close(constants.NGHTTP2_CANCEL);
       await Promise.all(streams.map(({ ended }) => ended));
       return { events: distinct(events), afterwards: await put(client, 'streams') };
@@ -137,9 +159,12 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
       const client = dial();
       await put(client, 'abandoned', MEGABYTE / 4);
       for (let round = 0; round < 2 * scale; round++)
-        for (const { stream } of await Promise.all(times(20, () => stalledRange(client, 'abandoned'))))
+        for (const { stream } of await Promise.all(
+          times(20, () => stalledRange(client, 'abandoned')),
+        ))
           stream.close(constants.NGHTTP2_CANCEL);
-      return (await client.ask(KVService.Range, rangeOf('abandoned'))).messages[0]?.kvs[0]?.value.length;
+      return (await client.ask(KVService.Range, rangeOf('abandoned'))).messages[0]?.kvs[0]?.value
+        .length;
     },
     expected: MEGABYTE / 4,
   },
@@ -150,7 +175,10 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
       const unknown = { ...KVService.Range, path: '/etcdserverpb.KV/Unknown' };
       const statuses: number[] = [];
       for (let round = 0; round < 12 * scale; round++)
-        for (const { status } of await Promise.all(times(100, () => client.ask(unknown, rangeOf('a'))))) statuses.push(status);
+        for (const { status } of await Promise.all(
+          times(100, () => client.ask(unknown, rangeOf('a'))),
+        ))
+          statuses.push(status);
       return { statuses: distinct(statuses), afterwards: await put(client, 'rejected') };
     },
     expected: { statuses: [12], afterwards: 0 },
@@ -160,7 +188,9 @@ export const STREAM_WORKLOADS: readonly Workload[] = [
     async run({ dial }) {
       const client = dial();
       const statusWith = async (count: number, bytes: number): Promise<number> => {
-        const metadata = Object.fromEntries(times(count, (index) => [`entry-${index}`, 'a'.repeat(bytes)]));
+        const metadata = Object.fromEntries(
+          times(count, (index) => [`entry-${index}`, 'a'.repeat(bytes)]),
+        );
         return (await client.ask(KVService.Range, rangeOf('a'), metadata)).status;
       };
       return [await statusWith(1000, 1), await statusWith(5, 20_000)];

@@ -1,6 +1,12 @@
 /** The shape of a soak test's workload, and the requests that workloads share. */
 
-import { PutRequest, RangeRequest, WatchCreateRequest, type WatchRequest, type WatchResponse } from '#etcd/api/gen/rpc.ts';
+import {
+  PutRequest,
+  RangeRequest,
+  WatchCreateRequest,
+  type WatchRequest,
+  type WatchResponse,
+} from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import type { GrpcClient, GrpcStream } from '#node/server/testing/grpc-client.ts';
@@ -24,21 +30,32 @@ export interface Workload {
 
 export const MEGABYTE = 1_000_000;
 
-export const times = <T>(count: number, make: (index: number) => T): T[] => Array.from({ length: count }, (_, index) => make(index));
+export const times = <T>(count: number, make: (index: number) => T): T[] =>
+  Array.from({ length: count }, (_, index) => make(index));
 
 /** Reduces many results to the different ones, so that a failure is readable. */
 export const distinct = <T>(results: readonly T[]): T[] => [...new Set(results)];
 
-export const rangeOf = (key: string): RangeRequest => ({ ...RangeRequest.decode(EMPTY_BYTES), key: utf8(key) });
+export const rangeOf = (key: string): RangeRequest => ({
+  ...RangeRequest.decode(EMPTY_BYTES),
+  key: utf8(key),
+});
 
 /** Writes a value of the given length and returns the gRPC status. */
 export async function put(client: GrpcClient, key: string, bytes = 1): Promise<number> {
-  const request = { ...PutRequest.decode(EMPTY_BYTES), key: utf8(key), value: new Uint8Array(bytes).fill(120) };
+  const request = {
+    ...PutRequest.decode(EMPTY_BYTES),
+    key: utf8(key),
+    value: new Uint8Array(bytes).fill(120),
+  };
   return (await client.ask(KVService.Put, request)).status;
 }
 
 export const createWatch = (key: string): WatchRequest => ({
-  requestUnion: { type: 'createRequest', value: { ...WatchCreateRequest.decode(EMPTY_BYTES), key: utf8(key) } },
+  requestUnion: {
+    type: 'createRequest',
+    value: { ...WatchCreateRequest.decode(EMPTY_BYTES), key: utf8(key) },
+  },
 });
 
 export type WatchStream = GrpcStream<WatchRequest, WatchResponse>;
@@ -54,7 +71,9 @@ export async function watch(client: GrpcClient, key: string): Promise<WatchStrea
 /** Waits for a number of events, or for the end of the stream, and returns the lengths of their values. */
 export async function eventSizes(stream: WatchStream, count: number): Promise<number[]> {
   for (;;) {
-    const sizes = stream.messages.flatMap(({ events }) => events.map(({ kv }) => kv?.value.length ?? 0));
+    const sizes = stream.messages.flatMap(({ events }) =>
+      events.map(({ kv }) => kv?.value.length ?? 0),
+    );
     if (sizes.length >= count || stream.stream.closed) return sizes;
     await stream.until(stream.messages.length + 1);
   }

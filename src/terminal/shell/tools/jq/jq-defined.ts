@@ -22,4 +22,7 @@ const FILTERS: Scope['functions'] = new Map(
 
 /** @param now Unix seconds */
 export const definedFunctions = (now: number): Scope['functions'] =>
-  new Map([...FILTERS, ['now/0', { parameters: [], body: { type: 'literal', value: now }, scope }]]);
+  new Map([
+    ...FILTERS,
+    ['now/0', { parameters: [], body: { type: 'literal', value: now }, scope }],
+  ]);

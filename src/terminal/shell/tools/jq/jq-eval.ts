@@ -43,10 +43,14 @@ const TEXTS_MAX = 1_000_000;
 
 export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0): Results {
   if (depth > DEPTH_MAX) throw new JqProblem('nested too deeply');
-  const run = (inner: JqNode, value: Json = input): Results => evaluateJq(inner, value, scope, depth + 1);
+  const run = (inner: JqNode, value: Json = input): Results =>
+    evaluateJq(inner, value, scope, depth + 1);
   const bound = (pattern: JqPattern, value: Json): Scope => ({
     ...scope,
-    variables: new Map([...scope.variables, ...pattern.map(([name, part]) => [name, first(run(part, value))] as const)]),
+    variables: new Map([
+      ...scope.variables,
+      ...pattern.map(([name, part]) => [name, first(run(part, value))] as const),
+    ]),
   });
   switch (node.type) {
     case 'identity':
@@ -61,9 +65,13 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
     case 'text': {
       let texts = [''];
       for (const part of node.parts) {
-        const ends = typeof part === 'string' ? [part] : Array.from(run(part), (value) => formatted(node.format, value));
+        const ends =
+          typeof part === 'string'
+            ? [part]
+            : Array.from(run(part), (value) => formatted(node.format, value));
         const begun = texts;
-        if (begun.length * ends.length > TEXTS_MAX) throw new JqProblem(`a string has at most ${TEXTS_MAX} results here`);
+        if (begun.length * ends.length > TEXTS_MAX)
+          throw new JqProblem(`a string has at most ${TEXTS_MAX} results here`);
         texts = ends.flatMap((end) => begun.map((text) => text + end));
       }
       yield* texts;
@@ -72,18 +80,25 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
     case 'index':
       for (const from of run(node.from))
         for (const at of run(node.at))
-          if (!node.quiet || from === null || kindOf(from) === (typeof at === 'string' ? 'object' : 'array'))
+          if (
+            !node.quiet ||
+            from === null ||
+            kindOf(from) === (typeof at === 'string' ? 'object' : 'array')
+          )
             yield indexed(from, at, node.quiet);
       return;
     case 'slice':
       for (const from of run(node.from)) {
-        const place = (b: JqNode | undefined, open: number): number => (b === undefined ? open : Number(first(run(b)) ?? open));
-        if (from !== null && typeof from !== 'string' && !isList(from)) throw new JqProblem(`Cannot index ${kindOf(from)} with object`);
+        const place = (b: JqNode | undefined, open: number): number =>
+          b === undefined ? open : Number(first(run(b)) ?? open);
+        if (from !== null && typeof from !== 'string' && !isList(from))
+          throw new JqProblem(`Cannot index ${kindOf(from)} with object`);
         yield from?.slice(place(node.start, 0), Math.ceil(place(node.end, Infinity))) ?? null;
       }
       return;
     case 'iterate':
-      for (const from of run(node.from)) for (const [, value] of inside([], from, node.quiet)) yield value;
+      for (const from of run(node.from))
+        for (const [, value] of inside([], from, node.quiet)) yield value;
       return;
     case 'pipe':
       for (const value of run(node.left)) yield* run(node.right, value);
@@ -105,7 +120,8 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       return;
     }
     case 'binary':
-      for (const right of run(node.right)) for (const left of run(node.left)) yield combined(node.operator, left, right);
+      for (const right of run(node.right))
+        for (const left of run(node.left)) yield combined(node.operator, left, right);
       return;
     case 'assign':
       yield* assigned(node, input, run);
@@ -126,7 +142,8 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       return;
     }
     case 'bind':
-      for (const value of run(node.from)) yield* evaluateJq(node.body, input, bound(node.pattern, value), depth + 1);
+      for (const value of run(node.from))
+        yield* evaluateJq(node.body, input, bound(node.pattern, value), depth + 1);
       return;
     case 'if':
       for (const test of run(node.test)) yield* run(isTrue(test) ? node.yes : node.no);
@@ -145,7 +162,10 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       for (const item of run(node.from)) {
         const inner = bound(node.pattern, item);
         value = first(evaluateJq(node.update, value, inner, depth + 1));
-        if (node.type === 'foreach') yield* node.extract === undefined ? [value] : evaluateJq(node.extract, value, inner, depth + 1);
+        if (node.type === 'foreach')
+          yield* node.extract === undefined
+            ? [value]
+            : evaluateJq(node.extract, value, inner, depth + 1);
       }
       if (node.type === 'reduce') yield value;
       return;
@@ -155,15 +175,21 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       return;
     case 'call': {
       const own = scope.functions.get(`${node.name}/${node.args.length}`);
-      if (own === undefined && (node.name === 'input' || node.name === 'inputs')) yield* takeInputs(node.name, scope);
-      else if (own === undefined && SEARCHING.test(node.name)) yield* searching(node.name, node.args, input, run);
+      if (own === undefined && (node.name === 'input' || node.name === 'inputs'))
+        yield* takeInputs(node.name, scope);
+      else if (own === undefined && SEARCHING.test(node.name))
+        yield* searching(node.name, node.args, input, run);
       else if (own === undefined && FOR_EACH_VALUE.test(node.name) && node.args[0] !== undefined) {
         const [given] = node.args;
         for (const value of run(given))
           yield* called(node.name, node.args, input, function* (inner, other) {
             yield* inner === given ? [value] : run(inner, other);
           });
-      } else if (own === undefined) yield* placeFunction(node.name, node.args, input, run) ?? called(node.name, node.args, input, run);
+      } else if (own === undefined)
+        yield* (
+          placeFunction(node.name, node.args, input, run) ??
+          called(node.name, node.args, input, run)
+        );
       else yield* evaluateJq(own.body, input, withArguments(own, node, scope, run), depth + 1);
     }
   }
@@ -175,16 +201,28 @@ function takeInputs(name: string, { inputs }: Scope): readonly Json[] {
   return inputs.splice(0, name === 'input' ? 1 : inputs.length);
 }
 
-const withFunction = (scope: Scope, name: string, { parameters, body }: Omit<Closure, 'scope'>): Scope => ({
+const withFunction = (
+  scope: Scope,
+  name: string,
+  { parameters, body }: Omit<Closure, 'scope'>,
+): Scope => ({
   ...scope,
-  functions: new Map([...scope.functions, [`${name}/${parameters.length}`, { parameters, body, scope }]]),
+  functions: new Map([
+    ...scope.functions,
+    [`${name}/${parameters.length}`, { parameters, body, scope }],
+  ]),
 });
 
 /**
  * What the body of a function sees: what there was where it was defined, itself, and its arguments, which are filters
  * or, with a `$`, values.
  */
-function withArguments(own: Closure, { name, args }: Extract<JqNode, { readonly type: 'call' }>, caller: Scope, run: Run): Scope {
+function withArguments(
+  own: Closure,
+  { name, args }: Extract<JqNode, { readonly type: 'call' }>,
+  caller: Scope,
+  run: Run,
+): Scope {
   if (own.isArgument === true) return own.scope;
   const variables = new Map(own.scope.variables);
   const functions = new Map([...own.scope.functions, [`${name}/${args.length}`, own]]);
@@ -197,7 +235,12 @@ function withArguments(own: Closure, { name, args }: Extract<JqNode, { readonly 
   return { ...own.scope, variables, functions };
 }
 
-function* objects(entries: readonly (readonly [JqNode, JqNode])[], run: Run, made: ReadonlyMap<string, Json>, at: number): Results {
+function* objects(
+  entries: readonly (readonly [JqNode, JqNode])[],
+  run: Run,
+  made: ReadonlyMap<string, Json>,
+  at: number,
+): Results {
   const entry = entries[at];
   if (entry === undefined) {
     yield made;
@@ -205,6 +248,7 @@ function* objects(entries: readonly (readonly [JqNode, JqNode])[], run: Run, mad
   }
   for (const key of run(entry[0])) {
     if (typeof key !== 'string') throw new JqProblem(`Object keys must be strings`);
-    for (const value of run(entry[1])) yield* objects(entries, run, new Map([...made, [key, value]]), at + 1);
+    for (const value of run(entry[1]))
+      yield* objects(entries, run, new Map([...made, [key, value]]), at + 1);
   }
 }

@@ -24,7 +24,12 @@ import {
   type Results,
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import { utf8 } from '#base/bytes.ts';
-import { jsonText, JsonProblem, readJsonTexts, type Json } from '#terminal/shell/tools/jq/json-text.ts';
+import {
+  jsonText,
+  JsonProblem,
+  readJsonTexts,
+  type Json,
+} from '#terminal/shell/tools/jq/json-text.ts';
 import { daysUntil, formatDate } from '#terminal/text/dates.ts';
 
 /** Runs a filter, over another value than the present one if it is given. */
@@ -56,13 +61,15 @@ const KINDS: Readonly<Record<string, readonly string[]>> = {
 const SECONDS_MAX = 1e12;
 
 function dateText(seconds: Json, format: string): string {
-  if (!(Math.abs(numberOf(seconds)) < SECONDS_MAX)) throw new JqProblem(`${described(seconds)} is no time`);
+  if (!(Math.abs(numberOf(seconds)) < SECONDS_MAX))
+    throw new JqProblem(`${described(seconds)} is no time`);
   return formatDate(numberOf(seconds) * 1000, 0, format);
 }
 
 function secondsOf(date: Json): number {
   const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(textOf(date));
-  if (found === null) throw new JqProblem(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+  if (found === null)
+    throw new JqProblem(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
   const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.map(Number);
   return daysUntil(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
 }
@@ -79,7 +86,8 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   tojson: (v) => jsonText(v, 0),
   ascii_downcase: (v) => textOf(v).replace(/[A-Z]/g, (ch) => ch.toLowerCase()),
   ascii_upcase: (v) => textOf(v).replace(/[a-z]/g, (ch) => ch.toUpperCase()),
-  reverse: (v) => (typeof v === 'string' ? Array.from(v).toReversed().join('') : listOf(v).toReversed()),
+  reverse: (v) =>
+    typeof v === 'string' ? Array.from(v).toReversed().join('') : listOf(v).toReversed(),
   abs: (v) => Math.abs(numberOf(v)),
   fabs: (v) => Math.abs(numberOf(v)),
   todate: (v) => dateText(v, '%FT%TZ'),
@@ -93,7 +101,9 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   utf8bytelength: (v) => utf8(textOf(v)).length,
   transpose: (v) => {
     const rows = listOf(v).map(listOf);
-    return Array.from({ length: Math.max(0, ...rows.map((row) => row.length)) }, (_, i) => rows.map((row) => row[i] ?? null));
+    return Array.from({ length: Math.max(0, ...rows.map((row) => row.length)) }, (_, i) =>
+      rows.map((row) => row[i] ?? null),
+    );
   },
   floor: (v) => Math.floor(numberOf(v)),
   ceil: (v) => Math.ceil(numberOf(v)),
@@ -120,22 +130,31 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
     ),
   tonumber: (v) => {
     if (typeof v !== 'string') return numberOf(v);
-    if (v.trim() === '' || !Number.isFinite(Number(v))) throw new JqProblem(`${described(v)} cannot be parsed as a number`);
+    if (v.trim() === '' || !Number.isFinite(Number(v)))
+      throw new JqProblem(`${described(v)} cannot be parsed as a number`);
     return /^-?\d+$/.test(v) && !Number.isSafeInteger(Number(v)) ? BigInt(v) : Number(v);
   },
   fromjson: (v) => {
     try {
       return readJsonTexts(textOf(v))[0] ?? null;
     } catch (error) {
-      if (error instanceof JsonProblem) throw new JqProblem(`${error.message} (while parsing '${textOf(v)}')`);
+      if (error instanceof JsonProblem)
+        throw new JqProblem(`${error.message} (while parsing '${textOf(v)}')`);
       throw error;
     }
   },
 };
 
 /** `sort_by(f)` and its like: values with the keys that they are ordered by. */
-function keyed(input: Json, by: JqNode | undefined, run: Run): readonly { readonly key: Json; readonly value: Json }[] {
-  const pairs = listOf(input).map((value) => ({ key: by === undefined ? value : [...run(by, value)], value }));
+function keyed(
+  input: Json,
+  by: JqNode | undefined,
+  run: Run,
+): readonly { readonly key: Json; readonly value: Json }[] {
+  const pairs = listOf(input).map((value) => ({
+    key: by === undefined ? value : [...run(by, value)],
+    value,
+  }));
   return pairs.toSorted((a, b) => order(a.key, b.key));
 }
 
@@ -169,9 +188,12 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       yield listOf(input).flatMap((value) => (a === undefined ? [value] : [...run(a, value)]));
       return;
     case 'map_values': {
-      const changed = (value: Json): readonly Json[] => (a === undefined ? [value] : [...run(a, value)].slice(0, 1));
+      const changed = (value: Json): readonly Json[] =>
+        a === undefined ? [value] : [...run(a, value)].slice(0, 1);
       yield isObject(input)
-        ? new Map([...input].flatMap(([key, old]) => changed(old).map((value) => [key, value] as const)))
+        ? new Map(
+            [...input].flatMap(([key, old]) => changed(old).map((value) => [key, value] as const)),
+          )
         : listOf(input).flatMap(changed);
       return;
     }
@@ -179,7 +201,9 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       yield* recurse(input, 0);
       return;
     case 'has':
-      yield isObject(input) ? input.has(textOf(argument())) : input !== null && Number(argument()) < listOf(input).length;
+      yield isObject(input)
+        ? input.has(textOf(argument()))
+        : input !== null && Number(argument()) < listOf(input).length;
       return;
     case 'contains':
     case 'inside': {
@@ -195,12 +219,17 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       return;
     case 'ltrimstr': {
       const prefix = argument();
-      yield typeof input === 'string' && typeof prefix === 'string' && input.startsWith(prefix) ? input.slice(prefix.length) : input;
+      yield typeof input === 'string' && typeof prefix === 'string' && input.startsWith(prefix)
+        ? input.slice(prefix.length)
+        : input;
       return;
     }
     case 'rtrimstr': {
       const suffix = argument();
-      yield typeof input === 'string' && typeof suffix === 'string' && suffix !== '' && input.endsWith(suffix)
+      yield typeof input === 'string' &&
+      typeof suffix === 'string' &&
+      suffix !== '' &&
+      input.endsWith(suffix)
         ? input.slice(0, -suffix.length)
         : input;
       return;
@@ -212,7 +241,10 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       if (b !== undefined) yield numberOf(argument()) ** numberOf(first(run(b)));
       return;
     case 'IN':
-      if (a !== undefined) yield (b === undefined ? [input] : [...run(b)]).some((x) => [...run(a)].some((y) => order(x, y) === 0));
+      if (a !== undefined)
+        yield (b === undefined ? [input] : [...run(b)]).some((x) =>
+          [...run(a)].some((y) => order(x, y) === 0),
+        );
       return;
     case 'join':
       yield listOf(input)
@@ -259,7 +291,8 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       return;
     }
     case 'range': {
-      const [from, to] = b === undefined ? [0, Number(argument())] : [Number(argument()), Number(first(run(b)))];
+      const [from, to] =
+        b === undefined ? [0, Number(argument())] : [Number(argument()), Number(first(run(b)))];
       const step = args[2] === undefined ? 1 : Number(first(run(args[2])));
       const count = step === 0 ? 0 : (to - from) / step;
       if (count > RANGE_MAX) throw new JqProblem(`range makes at most ${RANGE_MAX} numbers here`);
@@ -268,13 +301,16 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     }
     case 'any':
     case 'all': {
-      const [values, test] = a !== undefined && b !== undefined ? [[...run(a)], b] : [listOf(input), a];
+      const [values, test] =
+        a !== undefined && b !== undefined ? [[...run(a)], b] : [listOf(input), a];
       const tests = values.map((value) => test !== undefined && isTrue(first(run(test, value))));
       yield name === 'any' ? tests.some(Boolean) : tests.every(Boolean);
       return;
     }
     case 'with_entries': {
-      const entries = listOf(PLAIN['to_entries']?.(input) ?? []).flatMap((e) => (a === undefined ? [e] : [...run(a, e)]));
+      const entries = listOf(PLAIN['to_entries']?.(input) ?? []).flatMap((e) =>
+        a === undefined ? [e] : [...run(a, e)],
+      );
       yield PLAIN['from_entries']?.(entries) ?? null;
       return;
     }
@@ -283,7 +319,9 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       if (isList(input)) {
         const wantedItem = argument();
         const row = isList(wantedItem) ? wantedItem : [wantedItem];
-        const places = input.flatMap((_, i) => (order(input.slice(i, i + row.length), row) === 0 ? [i] : []));
+        const places = input.flatMap((_, i) =>
+          order(input.slice(i, i + row.length), row) === 0 ? [i] : [],
+        );
         yield (name === 'index' ? places[0] : places.at(-1)) ?? null;
         return;
       }
@@ -295,7 +333,10 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     case 'halt':
       throw new JqHalt('', 0);
     case 'halt_error':
-      throw new JqHalt(typeof input === 'string' ? input : `${jsonText(input, 0)}\n`, numberOf(argument() ?? 5));
+      throw new JqHalt(
+        typeof input === 'string' ? input : `${jsonText(input, 0)}\n`,
+        numberOf(argument() ?? 5),
+      );
     default:
       throw new JqUnknown(`${name}/${args.length} is not defined (or not supported here)`);
   }

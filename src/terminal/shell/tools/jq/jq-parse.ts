@@ -6,12 +6,31 @@ export type JqNode =
   /** Texts and filters of `"a \(.b)"`, after a format such as `@base64d`. */
   | { readonly type: 'text'; readonly format: string; readonly parts: readonly (string | JqNode)[] }
   | { readonly type: 'index'; readonly from: JqNode; readonly at: JqNode; readonly quiet: boolean }
-  | { readonly type: 'slice'; readonly from: JqNode; readonly start: JqNode | undefined; readonly end: JqNode | undefined }
+  | {
+      readonly type: 'slice';
+      readonly from: JqNode;
+      readonly start: JqNode | undefined;
+      readonly end: JqNode | undefined;
+    }
   | { readonly type: 'iterate'; readonly from: JqNode; readonly quiet: boolean }
-  | { readonly type: 'pipe' | 'comma' | 'or' | 'and' | 'alternative'; readonly left: JqNode; readonly right: JqNode }
-  | { readonly type: 'binary'; readonly operator: string; readonly left: JqNode; readonly right: JqNode }
+  | {
+      readonly type: 'pipe' | 'comma' | 'or' | 'and' | 'alternative';
+      readonly left: JqNode;
+      readonly right: JqNode;
+    }
+  | {
+      readonly type: 'binary';
+      readonly operator: string;
+      readonly left: JqNode;
+      readonly right: JqNode;
+    }
   /** `=`, `|=`, and `+=` and its like. */
-  | { readonly type: 'assign'; readonly operator: string; readonly left: JqNode; readonly right: JqNode }
+  | {
+      readonly type: 'assign';
+      readonly operator: string;
+      readonly left: JqNode;
+      readonly right: JqNode;
+    }
   | { readonly type: 'negate'; readonly of: JqNode }
   | { readonly type: 'array'; readonly of: JqNode | undefined }
   | { readonly type: 'object'; readonly entries: readonly (readonly [JqNode, JqNode])[] }
@@ -27,8 +46,19 @@ export type JqNode =
       readonly update: JqNode;
       readonly extract: JqNode | undefined;
     }
-  | { readonly type: 'define'; readonly name: string; readonly parameters: readonly string[]; readonly body: JqNode; readonly rest: JqNode }
-  | { readonly type: 'bind'; readonly from: JqNode; readonly pattern: JqPattern; readonly body: JqNode }
+  | {
+      readonly type: 'define';
+      readonly name: string;
+      readonly parameters: readonly string[];
+      readonly body: JqNode;
+      readonly rest: JqNode;
+    }
+  | {
+      readonly type: 'bind';
+      readonly from: JqNode;
+      readonly pattern: JqPattern;
+      readonly body: JqNode;
+    }
   | { readonly type: 'if'; readonly test: JqNode; readonly yes: JqNode; readonly no: JqNode };
 
 /** The variables behind `as`, each with the filter that takes its part of the value. */
@@ -44,7 +74,8 @@ const DEPTH_MAX = 100;
 /** The filter, or what is wrong with it. */
 export function parseJq(text: string): JqNode | string {
   try {
-    if (text.length > LENGTH_MAX) throw new Trouble(`a filter has at most ${LENGTH_MAX} characters`);
+    if (text.length > LENGTH_MAX)
+      throw new Trouble(`a filter has at most ${LENGTH_MAX} characters`);
     return new Parser(text).whole();
   } catch (error) {
     if (error instanceof Trouble) return error.message;
@@ -68,7 +99,8 @@ function tokensOf(text: string): readonly string[] {
       continue;
     }
     const match = TOKEN.exec(text);
-    if (match === null) throw new Trouble(`syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`);
+    if (match === null)
+      throw new Trouble(`syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`);
     const token = match[0].trim();
     // A name belongs to the dot only if it follows at once: not in `else . end`.
     out.push(token === '.' && /\s/.test(text[TOKEN.lastIndex] ?? '') ? ALONE : token);
@@ -94,7 +126,13 @@ function readString(text: string, start: number): string {
   throw new Trouble('unterminated string');
 }
 
-const LEVELS: readonly (readonly string[])[] = [['or'], ['and'], ['==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%']];
+const LEVELS: readonly (readonly string[])[] = [
+  ['or'],
+  ['and'],
+  ['==', '!=', '<', '<=', '>', '>='],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
 const ASSIGNING: ReadonlySet<string> = new Set(['=', '|=', '+=', '-=', '*=', '/=', '%=', '//=']);
 const IDENTITY: JqNode = { type: 'identity' };
 
@@ -110,7 +148,8 @@ class Parser {
   whole(): JqNode {
     if (this.#tokens.length === 0) return IDENTITY;
     const node = this.#pipe();
-    if (this.#at < this.#tokens.length) throw new Trouble(`syntax error, unexpected ${this.#peek() ?? ''}`);
+    if (this.#at < this.#tokens.length)
+      throw new Trouble(`syntax error, unexpected ${this.#peek() ?? ''}`);
     return node;
   }
 
@@ -125,7 +164,10 @@ class Parser {
   }
 
   #expect(token: string): void {
-    if (!this.#take(token)) throw new Trouble(`syntax error, unexpected ${this.#peek() ?? 'end of the filter'}, expected ${token}`);
+    if (!this.#take(token))
+      throw new Trouble(
+        `syntax error, unexpected ${this.#peek() ?? 'end of the filter'}, expected ${token}`,
+      );
   }
 
   #pipe(): JqNode {
@@ -144,7 +186,8 @@ class Parser {
     if (depth > DEPTH_MAX) throw new Trouble('nested too deeply');
     const token = this.#tokens[this.#at++] ?? 'end of the filter';
     if (token.startsWith('$')) return [[token.slice(1), from]];
-    if (token !== '[' && token !== '{') throw new Trouble(`syntax error, unexpected ${token}, expected a $name`);
+    if (token !== '[' && token !== '{')
+      throw new Trouble(`syntax error, unexpected ${token}, expected a $name`);
     const parts: JqPattern[] = [];
     do {
       const key = this.#peek() ?? '';
@@ -170,7 +213,13 @@ class Parser {
     this.#expect(':');
     const body = this.#pipe();
     this.#expect(';');
-    return { type: 'define', name, parameters, body, rest: this.#at < this.#tokens.length ? this.#pipe() : IDENTITY };
+    return {
+      type: 'define',
+      name,
+      parameters,
+      body,
+      rest: this.#at < this.#tokens.length ? this.#pipe() : IDENTITY,
+    };
   }
 
   /** `reduce .[] as $x (0; . + $x)`. */
@@ -220,10 +269,17 @@ class Parser {
     const operators = LEVELS[level];
     if (operators === undefined) return this.#postfix();
     let left = this.#level(level + 1);
-    for (let operator = this.#peek(); operator !== undefined && operators.includes(operator); operator = this.#peek()) {
+    for (
+      let operator = this.#peek();
+      operator !== undefined && operators.includes(operator);
+      operator = this.#peek()
+    ) {
       this.#at++;
       const right = this.#level(level + 1);
-      left = operator === 'or' || operator === 'and' ? { type: operator, left, right } : { type: 'binary', operator, left, right };
+      left =
+        operator === 'or' || operator === 'and'
+          ? { type: operator, left, right }
+          : { type: 'binary', operator, left, right };
     }
     return left;
   }
@@ -240,7 +296,8 @@ class Parser {
         node = this.#field(node);
         continue;
       }
-      if (this.#take('.') && this.#peek() !== '[') throw new Trouble('syntax error, unexpected end of the filter');
+      if (this.#take('.') && this.#peek() !== '[')
+        throw new Trouble('syntax error, unexpected end of the filter');
       if (this.#take('[')) node = this.#bracket(node);
       else return node;
     }
@@ -248,7 +305,9 @@ class Parser {
 
   #field(from: JqNode): JqNode {
     const name = this.#tokens[this.#at++] ?? '';
-    const at: JqNode = name.startsWith('"') ? this.#text(name, '') : { type: 'literal', value: name };
+    const at: JqNode = name.startsWith('"')
+      ? this.#text(name, '')
+      : { type: 'literal', value: name };
     return { type: 'index', from, at, quiet: this.#take('?') };
   }
 
@@ -267,7 +326,8 @@ class Parser {
   #primary(): JqNode {
     const token = this.#tokens[this.#at++];
     if (token === undefined) throw new Trouble('syntax error, unexpected end of the filter');
-    if (token === '.') return /^[A-Za-z_"]/.test(this.#peek() ?? '') ? this.#field(IDENTITY) : IDENTITY;
+    if (token === '.')
+      return /^[A-Za-z_"]/.test(this.#peek() ?? '') ? this.#field(IDENTITY) : IDENTITY;
     if (token === ALONE) return IDENTITY;
     if (token === '..') return { type: 'recurse' };
     if (token === '-') return { type: 'negate', of: this.#postfix() };
@@ -290,7 +350,13 @@ class Parser {
         : { type: 'call', name: token, args: [] };
     if (token.startsWith('$')) return { type: 'variable', name: token.slice(1) };
     if (/^\d/.test(token))
-      return { type: 'literal', value: /^\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? BigInt(token) : Number(token) };
+      return {
+        type: 'literal',
+        value:
+          /^\d+$/.test(token) && !Number.isSafeInteger(Number(token))
+            ? BigInt(token)
+            : Number(token),
+      };
     if (token === 'if') return this.#conditional();
     if (token === 'try') {
       const body = this.#postfix();
@@ -341,7 +407,10 @@ class Parser {
       } else if (/^[A-Za-z_"@]/.test(token)) {
         key = token.startsWith('"') ? this.#text(token, '') : { type: 'literal', value: token };
         fallback = { type: 'index', from: IDENTITY, at: key, quiet: false };
-      } else throw new Trouble(`syntax error, unexpected ${token === '' ? 'end of the filter' : token} in an object`);
+      } else
+        throw new Trouble(
+          `syntax error, unexpected ${token === '' ? 'end of the filter' : token} in an object`,
+        );
       entries.push([key, this.#take(':') ? this.#entry() : fallback]);
       if (this.#peek() !== '}') this.#expect(',');
     }

@@ -26,7 +26,8 @@ const LENGTH_MAX = 100_000;
 
 /** The places that a filter names. @throws JqProblem if it makes values of its own */
 export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generator<Place, void> {
-  const of = (inner: JqNode, place: Place = [path, value]): Generator<Place, void> => placesOf(inner, place, run);
+  const of = (inner: JqNode, place: Place = [path, value]): Generator<Place, void> =>
+    placesOf(inner, place, run);
   switch (node.type) {
     case 'identity':
       yield [path, value];
@@ -34,7 +35,8 @@ export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generat
     case 'index':
       for (const [outer, from] of of(node.from))
         for (const at of run(node.at, value)) {
-          if (typeof at !== 'string' && typeof at !== 'number') throw new JqProblem(`Cannot index ${kindOf(from)} with ${kindOf(at)}`);
+          if (typeof at !== 'string' && typeof at !== 'number')
+            throw new JqProblem(`Cannot index ${kindOf(from)} with ${kindOf(at)}`);
           yield [[...outer, at], from === null ? null : indexed(from, at, node.quiet)];
         }
       return;
@@ -79,12 +81,18 @@ export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generat
 }
 
 /** Functions that name places; undefined for others. */
-function ofCall({ name, args }: Extract<JqNode, { readonly type: 'call' }>, place: Place, run: Run): Iterable<Place> | undefined {
+function ofCall(
+  { name, args }: Extract<JqNode, { readonly type: 'call' }>,
+  place: Place,
+  run: Run,
+): Iterable<Place> | undefined {
   const [filter] = args;
   if (name === 'empty') return [];
   if (name === 'recurse' && filter === undefined) return below(place);
-  if (name === 'select' && filter !== undefined) return [...run(filter, place[1])].filter(isTrue).map(() => place);
-  if (name === 'first' && filter !== undefined) return [...placesOf(filter, place, run)].slice(0, 1);
+  if (name === 'select' && filter !== undefined)
+    return [...run(filter, place[1])].filter(isTrue).map(() => place);
+  if (name === 'first' && filter !== undefined)
+    return [...placesOf(filter, place, run)].slice(0, 1);
   return undefined;
 }
 
@@ -100,16 +108,19 @@ function* below(place: Place): Generator<Place, void> {
   for (const inner of inside(...place, true)) yield* below(inner);
 }
 
-const valueAt = (value: Json, path: Path): Json => path.reduce<Json>((at, key) => (at === null ? null : indexed(at, key, true)), value);
+const valueAt = (value: Json, path: Path): Json =>
+  path.reduce<Json>((at, key) => (at === null ? null : indexed(at, key, true)), value);
 
 /** The value with something else at a place; what is missing on the way there is made. */
 function put(value: Json, [key, ...rest]: Path, change: Json): Json {
   if (key === undefined) return change;
   if (typeof key === 'string') {
-    if (value !== null && !isObject(value)) throw new JqProblem(`Cannot index ${kindOf(value)} with "${key}"`);
+    if (value !== null && !isObject(value))
+      throw new JqProblem(`Cannot index ${kindOf(value)} with "${key}"`);
     return new Map([...(value ?? []), [key, put(value?.get(key) ?? null, rest, change)]]);
   }
-  if (value !== null && !isList(value)) throw new JqProblem(`Cannot index ${kindOf(value)} with number`);
+  if (value !== null && !isList(value))
+    throw new JqProblem(`Cannot index ${kindOf(value)} with number`);
   const list = [...(value ?? [])];
   const at = key < 0 ? list.length + key : key;
   if (at < 0) throw new JqProblem('Out of bounds negative array index');
@@ -131,10 +142,15 @@ function without(value: Json, [key, ...rest]: Path): Json {
 }
 
 /** The last places go first, so that the others stay where they are. */
-const withoutAll = (value: Json, paths: readonly Path[]): Json => paths.toSorted((a, b) => order(b, a)).reduce(without, value);
+const withoutAll = (value: Json, paths: readonly Path[]): Json =>
+  paths.toSorted((a, b) => order(b, a)).reduce(without, value);
 
 /** `PLACES operator FILTER`. */
-export function* assigned({ operator, left, right }: Extract<JqNode, { readonly type: 'assign' }>, input: Json, run: Run): Results {
+export function* assigned(
+  { operator, left, right }: Extract<JqNode, { readonly type: 'assign' }>,
+  input: Json,
+  run: Run,
+): Results {
   const places = [...placesOf(left, [[], input], run)].map(([path]) => path);
   if (operator === '|=') {
     const gone: Path[] = [];
@@ -151,23 +167,51 @@ export function* assigned({ operator, left, right }: Extract<JqNode, { readonly 
   for (const operand of run(right, input))
     yield places.reduce<Json>((value, path) => {
       const old = valueAt(value, path);
-      const change = sign === '' ? operand : sign === '//' ? (isTrue(old) ? old : operand) : combined(sign, old, operand);
+      const change =
+        sign === ''
+          ? operand
+          : sign === '//'
+            ? isTrue(old)
+              ? old
+              : operand
+            : combined(sign, old, operand);
       return put(value, path, change);
     }, input);
 }
 
 /** The functions about places; undefined for another name. */
-export function placeFunction(name: string, args: readonly JqNode[], input: Json, run: Run): Results | undefined {
+export function placeFunction(
+  name: string,
+  args: readonly JqNode[],
+  input: Json,
+  run: Run,
+): Results | undefined {
   const [a, b] = args;
   const pathOf = (value: Json): Path =>
-    isList(value) ? value.flatMap((key) => (typeof key === 'string' || typeof key === 'number' ? [key] : [])) : [];
+    isList(value)
+      ? value.flatMap((key) => (typeof key === 'string' || typeof key === 'number' ? [key] : []))
+      : [];
   switch (`${name}/${args.length}`) {
     case 'del/1':
-      return one(withoutAll(input, a === undefined ? [] : [...placesOf(a, [[], input], run)].map(([path]) => path)));
+      return one(
+        withoutAll(
+          input,
+          a === undefined ? [] : [...placesOf(a, [[], input], run)].map(([path]) => path),
+        ),
+      );
     case 'delpaths/1':
-      return one(withoutAll(input, a === undefined ? [] : [first(run(a))].flatMap((list) => (isList(list) ? list.map(pathOf) : []))));
+      return one(
+        withoutAll(
+          input,
+          a === undefined
+            ? []
+            : [first(run(a))].flatMap((list) => (isList(list) ? list.map(pathOf) : [])),
+        ),
+      );
     case 'path/1':
-      return a === undefined ? undefined : all([...placesOf(a, [[], input], run)].map(([path]) => path));
+      return a === undefined
+        ? undefined
+        : all([...placesOf(a, [[], input], run)].map(([path]) => path));
     case 'paths/0':
       return all([...below([[], input])].flatMap(([path]) => (path.length === 0 ? [] : [path])));
     case 'paths/1':
@@ -177,11 +221,17 @@ export function placeFunction(name: string, args: readonly JqNode[], input: Json
         ),
       );
     case 'leaf_paths/0':
-      return all([...below([[], input])].flatMap(([path, value]) => (isList(value) || isObject(value) ? [] : [path])));
+      return all(
+        [...below([[], input])].flatMap(([path, value]) =>
+          isList(value) || isObject(value) ? [] : [path],
+        ),
+      );
     case 'getpath/1':
       return a === undefined ? undefined : one(valueAt(input, pathOf(first(run(a)))));
     case 'setpath/2':
-      return a === undefined || b === undefined ? undefined : one(put(input, pathOf(first(run(a))), first(run(b))));
+      return a === undefined || b === undefined
+        ? undefined
+        : one(put(input, pathOf(first(run(a))), first(run(b))));
     case 'walk/1':
       return a === undefined ? undefined : one(walked(input, a, run));
     default:

@@ -3,14 +3,24 @@
 import { regexOf, type Regex, type Match, type Span } from '#terminal/shell/regex/regex.ts';
 import type { Run } from '#terminal/shell/tools/jq/jq-functions.ts';
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
-import { first, JqUnknown, lengthOf, textOf, type Results } from '#terminal/shell/tools/jq/jq-values.ts';
+import {
+  first,
+  JqUnknown,
+  lengthOf,
+  textOf,
+  type Results,
+} from '#terminal/shell/tools/jq/jq-values.ts';
 import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
 export const SEARCHING = /^(?:test|match|capture|scan|splits?|g?sub)$/;
 
 /** What an expression caught by name, as an object. */
 const namedGroups = ({ names }: Regex, { groups }: Match): Json =>
-  new Map(names.flatMap((name, i) => (name === undefined ? [] : [[name, groups[i]?.text ?? null] as const])));
+  new Map(
+    names.flatMap((name, i) =>
+      name === undefined ? [] : [[name, groups[i]?.text ?? null] as const],
+    ),
+  );
 
 function matchObject({ names }: Regex, match: Match, text: string): Json {
   const place = (span: Span | undefined): readonly (readonly [string, Json])[] => [
@@ -18,16 +28,24 @@ function matchObject({ names }: Regex, match: Match, text: string): Json {
     ['length', lengthOf(span?.text ?? '')],
     ['string', span?.text ?? null],
   ];
-  const captures = match.groups.map((group, i) => new Map([...place(group), ['name', names[i] ?? null]]));
+  const captures = match.groups.map(
+    (group, i) => new Map([...place(group), ['name', names[i] ?? null]]),
+  );
   return new Map([...place(match), ['captures', captures.slice(1)]]);
 }
 
-export function* searching(name: string, [pattern, second, third]: readonly JqNode[], input: Json, run: Run): Results {
+export function* searching(
+  name: string,
+  [pattern, second, third]: readonly JqNode[],
+  input: Json,
+  run: Run,
+): Results {
   if (pattern === undefined) throw new JqUnknown(`${name}/0 is not defined`);
   const text = textOf(input);
   const [by, given] = name.endsWith('sub') ? [second, third] : [undefined, second];
   const flags = given === undefined ? '' : textOf(first(run(given)) ?? '');
-  if (/[^gism]/.test(flags)) throw new JqUnknown(`the flags ${flags} are not supported here (g, i, m and s are)`);
+  if (/[^gism]/.test(flags))
+    throw new JqUnknown(`the flags ${flags} are not supported here (g, i, m and s are)`);
   const limit = flags.includes('g') || name === 'gsub' || name === 'scan' ? Infinity : 1;
   for (const source of Array.from(run(pattern), textOf)) {
     if (name === 'split' && second === undefined) {
@@ -39,10 +57,18 @@ export function* searching(name: string, [pattern, second, third]: readonly JqNo
     if (name === 'test') yield regex.test(text);
     else if (name === 'split') yield regex.split(text);
     else if (name === 'splits') yield* regex.split(text);
-    else if (by !== undefined) yield regex.replace(text, (match) => textOf(first(run(by, namedGroups(regex, match)))), limit);
+    else if (by !== undefined)
+      yield regex.replace(
+        text,
+        (match) => textOf(first(run(by, namedGroups(regex, match)))),
+        limit,
+      );
     else
       for (const match of [...regex.all(text)].slice(0, limit)) {
-        if (name === 'scan') yield match.groups.length === 1 ? match.text : match.groups.slice(1).map((group) => group?.text ?? null);
+        if (name === 'scan')
+          yield match.groups.length === 1
+            ? match.text
+            : match.groups.slice(1).map((group) => group?.text ?? null);
         else yield name === 'match' ? matchObject(regex, match, text) : namedGroups(regex, match);
       }
   }

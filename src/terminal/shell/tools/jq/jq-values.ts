@@ -34,7 +34,8 @@ export function kindOf(value: Json): string {
   if (isObject(value)) return 'object';
   return typeof value === 'bigint' ? 'number' : typeof value;
 }
-export const described = (value: Json): string => `${kindOf(value)} (${jsonText(value, 0).slice(0, 40)})`;
+export const described = (value: Json): string =>
+  `${kindOf(value)} (${jsonText(value, 0).slice(0, 40)})`;
 
 export function indexed(from: Json, at: Json, quiet: boolean): Json {
   if (from === null) return null;
@@ -42,7 +43,9 @@ export function indexed(from: Json, at: Json, quiet: boolean): Json {
     if (typeof at === 'number') return from.at(Math.floor(at)) ?? null;
   } else if (typeof from === 'object' && typeof at === 'string') return from.get(at) ?? null;
   if (quiet) return null;
-  throw new JqProblem(`Cannot index ${kindOf(from)} with ${typeof at === 'string' ? JSON.stringify(at) : kindOf(at)}`);
+  throw new JqProblem(
+    `Cannot index ${kindOf(from)} with ${typeof at === 'string' ? JSON.stringify(at) : kindOf(at)}`,
+  );
 }
 
 export function numberOf(value: Json): number {
@@ -58,7 +61,10 @@ export function order(a: Json, b: Json): number {
   if (rank !== 0) return rank;
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
   if (typeof a === 'boolean' && typeof b === 'boolean') return Number(a) - Number(b);
-  if ((typeof a === 'number' || typeof a === 'bigint') && (typeof b === 'number' || typeof b === 'bigint'))
+  if (
+    (typeof a === 'number' || typeof a === 'bigint') &&
+    (typeof b === 'number' || typeof b === 'bigint')
+  )
     return a < b ? -1 : a > b ? 1 : 0;
   if (isList(a) && isList(b)) return firstOrder(a, b);
   if (isObject(a) && isObject(b)) {
@@ -81,7 +87,10 @@ function firstOrder(a: readonly Json[], b: readonly Json[]): number {
 }
 
 /** `*` of objects: the right one wins, deep down. */
-function merged(a: ReadonlyMap<string, Json>, b: ReadonlyMap<string, Json>): ReadonlyMap<string, Json> {
+function merged(
+  a: ReadonlyMap<string, Json>,
+  b: ReadonlyMap<string, Json>,
+): ReadonlyMap<string, Json> {
   const out = new Map(a);
   for (const [key, value] of b) {
     const old = out.get(key) ?? null;
@@ -113,20 +122,27 @@ export function combined(operator: string, a: Json, b: Json): Json {
       if (typeof a === 'string' && typeof b === 'string') return a + b;
       if (isList(a) && isList(b)) return [...a, ...b];
       if (isObject(a) && isObject(b)) return new Map([...a, ...b]);
-      if (kindOf(a) !== 'number' || kindOf(b) !== 'number') throw new JqProblem(`${described(a)} and ${described(b)} cannot be added`);
+      if (kindOf(a) !== 'number' || kindOf(b) !== 'number')
+        throw new JqProblem(`${described(a)} and ${described(b)} cannot be added`);
       return numberOf(a) + numberOf(b);
     case '-':
-      return isList(a) && isList(b) ? a.filter((x) => !b.some((y) => order(x, y) === 0)) : numberOf(a) - numberOf(b);
+      return isList(a) && isList(b)
+        ? a.filter((x) => !b.some((y) => order(x, y) === 0))
+        : numberOf(a) - numberOf(b);
     case '*':
       if (isObject(a) && isObject(b)) return merged(a, b);
       if (typeof a === 'string' && kindOf(b) === 'number') {
-        if (a.length * numberOf(b) > REPEATED_MAX) throw new JqProblem('Repeat string result too long');
+        if (a.length * numberOf(b) > REPEATED_MAX)
+          throw new JqProblem('Repeat string result too long');
         return numberOf(b) <= 0 ? null : a.repeat(Math.max(1, Math.ceil(numberOf(b))));
       }
       return numberOf(a) * numberOf(b);
     case '/':
       if (typeof a === 'string' && typeof b === 'string') return a.split(b);
-      if (numberOf(b) === 0) throw new JqProblem(`${described(a)} and ${described(b)} cannot be divided because the divisor is zero`);
+      if (numberOf(b) === 0)
+        throw new JqProblem(
+          `${described(a)} and ${described(b)} cannot be divided because the divisor is zero`,
+        );
       return numberOf(a) / numberOf(b);
     case '%':
       return Math.trunc(numberOf(a)) % Math.trunc(numberOf(b));
@@ -135,7 +151,13 @@ export function combined(operator: string, a: Json, b: Json): Json {
   }
 }
 
-const HTML: Readonly<Record<string, string>> = { '<': 'lt', '>': 'gt', '&': 'amp', "'": '#39', '"': 'quot' };
+const HTML: Readonly<Record<string, string>> = {
+  '<': 'lt',
+  '>': 'gt',
+  '&': 'amp',
+  "'": '#39',
+  '"': 'quot',
+};
 
 export function formatted(format: string, value: Json): string {
   const text = typeof value === 'string' ? value : jsonText(value, 0);
@@ -149,12 +171,15 @@ export function formatted(format: string, value: Json): string {
       return base64(utf8(text));
     case '@base64d': {
       const decoded = fromBase64(text);
-      if (decoded.type !== 'ok') throw new JqProblem(`${described(value)} is not valid base64 data`);
+      if (decoded.type !== 'ok')
+        throw new JqProblem(`${described(value)} is not valid base64 data`);
       return fromUtf8(decoded.bytes);
     }
     case '@sh':
       return (isList(value) ? value : [value])
-        .map((v) => (typeof v === 'string' ? `'${v.replaceAll("'", String.raw`'\''`)}'` : jsonText(v, 0)))
+        .map((v) =>
+          typeof v === 'string' ? `'${v.replaceAll("'", String.raw`'\''`)}'` : jsonText(v, 0),
+        )
         .join(' ');
     case '@html':
       return text.replace(/[<>&'"]/g, (ch) => `&${HTML[ch] ?? ''};`);
@@ -162,7 +187,8 @@ export function formatted(format: string, value: Json): string {
       return encodeUriBytes(text);
     case '@csv':
     case '@tsv':
-      if (!isList(value)) throw new JqProblem(`${described(value)} cannot be formatted, only an array can be`);
+      if (!isList(value))
+        throw new JqProblem(`${described(value)} cannot be formatted, only an array can be`);
       return value
         .map((v) =>
           typeof v === 'string' && format === '@csv'
@@ -205,6 +231,8 @@ export function contains(outer: Json, inner: Json): boolean {
   if (typeof outer === 'string' && typeof inner === 'string') return outer.includes(inner);
   if (isList(outer) && isList(inner)) return inner.every((x) => outer.some((y) => contains(y, x)));
   if (isObject(outer) && isObject(inner))
-    return [...inner].every(([key, value]) => outer.has(key) && contains(outer.get(key) ?? null, value));
+    return [...inner].every(
+      ([key, value]) => outer.has(key) && contains(outer.get(key) ?? null, value),
+    );
   return order(outer, inner) === 0;
 }

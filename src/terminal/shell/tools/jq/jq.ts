@@ -12,7 +12,12 @@ import { evaluateJq } from '#terminal/shell/tools/jq/jq-eval.ts';
 import { isTrue, JqHalt, JqProblem } from '#terminal/shell/tools/jq/jq-values.ts';
 import { parseJq, type JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
-import { jsonText, JsonProblem, readJsonTexts, type Json } from '#terminal/shell/tools/jq/json-text.ts';
+import {
+  jsonText,
+  JsonProblem,
+  readJsonTexts,
+  type Json,
+} from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { definedFunctions } from '#terminal/shell/tools/jq/jq-defined.ts';
@@ -38,15 +43,22 @@ const PROBLEM = 5;
 const BAD_INPUT = 2;
 const BAD_PROGRAM = 3;
 
-export function* jq<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
-  const variables = new Map<string, Json>([['ENV', new Map(Object.entries(loginEnvironment(frame.state)))]]);
+export function* jq<W>(
+  frame: ExecContext<W>,
+  args: readonly string[],
+  _name: string,
+): Task<number, W> {
+  const variables = new Map<string, Json>([
+    ['ENV', new Map(Object.entries(loginEnvironment(frame.state)))],
+  ]);
   const plain: string[] = [];
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] ?? '';
     if (arg === '--arg' || arg === '--argjson') {
       const [name = '', value = ''] = [args[++i], args[++i]];
       const read = arg === '--arg' ? value : tryRead(value)?.[0];
-      if (read === undefined) throw new CommandError('jq: invalid JSON text passed to --argjson', BAD_INPUT);
+      if (read === undefined)
+        throw new CommandError('jq: invalid JSON text passed to --argjson', BAD_INPUT);
       variables.set(name, read);
     } else if (arg === '--rawfile' || arg === '--slurpfile') {
       const [name = '', file = ''] = [args[++i], args[++i]];
@@ -64,7 +76,9 @@ export function* jq<W>(frame: ExecContext<W>, args: readonly string[], _name: st
   variables.set('ARGS', new Map([['named', new Map([...variables].slice(1))]]));
   const { flags, rest } = readOptions('jq', plain, 'rcnsjSeMCRfa', LONG);
   const [first = '.', ...files] = rest;
-  const program = flags.has('f') ? (yield* readLines((yield* openInputs(frame, 'jq', [first])).inputs)).join('\n') : first;
+  const program = flags.has('f')
+    ? (yield* readLines((yield* openInputs(frame, 'jq', [first])).inputs)).join('\n')
+    : first;
   const withoutComments = program.replace(/("(?:[^"\\]|\\.)*"?)|(?<=^|\s)#.*/g, '$1');
   const filter = parseJq(withoutComments);
   if (typeof filter === 'string') {
@@ -75,7 +89,11 @@ export function* jq<W>(frame: ExecContext<W>, args: readonly string[], _name: st
     filter,
     raw: flags.has('r') || flags.has('j'),
     joined: flags.has('j'),
-    indent: flags.has('c') ? 0 : flags.has('tab') ? 'tab' : Math.min(8, Number(flags.get('indent') ?? '2') || 0),
+    indent: flags.has('c')
+      ? 0
+      : flags.has('tab')
+        ? 'tab'
+        : Math.min(8, Number(flags.get('indent') ?? '2') || 0),
     sorted: flags.has('S'),
     ascii: flags.has('a'),
     variables,
@@ -87,7 +105,13 @@ export function* jq<W>(frame: ExecContext<W>, args: readonly string[], _name: st
   };
   try {
     const code = yield* filtered(frame, files, flags, setting);
-    return code !== 0 || setting.last === undefined ? code : setting.last.isTrue === undefined ? 4 : setting.last.isTrue ? 0 : 1;
+    return code !== 0 || setting.last === undefined
+      ? code
+      : setting.last.isTrue === undefined
+        ? 4
+        : setting.last.isTrue
+          ? 0
+          : 1;
   } catch (error) {
     if (!(error instanceof JqHalt)) throw error;
     yield* printError(frame, error.message);
@@ -110,12 +134,16 @@ function* filtered<W>(
   if (flags.has('s') && !flags.has('R')) {
     const text = (yield* readLines(inputs)).join('\n');
     const values = tryRead(text);
-    return Math.max(code, values === undefined ? yield* all(frame, text, setting) : yield* one(frame, values, setting));
+    return Math.max(
+      code,
+      values === undefined ? yield* all(frame, text, setting) : yield* one(frame, values, setting),
+    );
   }
   for (const { name, pipe } of inputs) {
     if (flags.has('R')) {
       // Lines are texts; with -s all of them are one.
-      if (flags.has('s')) code = codeAfter(code, yield* one(frame, fromUtf8(yield* readAll(pipe)), setting));
+      if (flags.has('s'))
+        code = codeAfter(code, yield* one(frame, fromUtf8(yield* readAll(pipe)), setting));
       else
         for (let line = yield* readLine(pipe); line !== undefined; line = yield* readLine(pipe))
           code = codeAfter(code, yield* one(frame, line.text, setting));
@@ -140,10 +168,15 @@ function* filtered<W>(
 }
 
 /** All values at once, for a filter that takes them itself. @throws CommandError */
-function* readInputs<W>(frame: ExecContext<W>, files: readonly string[], isRaw: boolean): Task<Json[], W> {
+function* readInputs<W>(
+  frame: ExecContext<W>,
+  files: readonly string[],
+  isRaw: boolean,
+): Task<Json[], W> {
   const lines = yield* readLines((yield* openInputs(frame, 'jq', files)).inputs);
   const values = isRaw ? lines : tryRead(lines.join('\n'));
-  if (values === undefined) throw new CommandError('jq: parse error: the input is no JSON', BAD_INPUT);
+  if (values === undefined)
+    throw new CommandError('jq: parse error: the input is no JSON', BAD_INPUT);
   return [...values];
 }
 
@@ -159,7 +192,8 @@ function tryRead(text: string): readonly Json[] | undefined {
 function* all<W>(frame: ExecContext<W>, text: string, setting: Setting): Task<number, W> {
   try {
     let code = 0;
-    for (const value of readJsonTexts(text)) code = codeAfter(code, yield* one(frame, value, setting));
+    for (const value of readJsonTexts(text))
+      code = codeAfter(code, yield* one(frame, value, setting));
     return code;
   } catch (error) {
     if (!(error instanceof JsonProblem)) throw error;
@@ -176,9 +210,15 @@ function* one<W>(frame: ExecContext<W>, input: Json, setting: Setting): Task<num
       functions: definedFunctions(host.epochMillis() / 1000 + host.now() / 1e6),
       inputs: setting.inputs,
     })) {
-      const plain = setting.raw && typeof value === 'string' ? value : jsonText(value, setting.indent, setting.sorted);
+      const plain =
+        setting.raw && typeof value === 'string'
+          ? value
+          : jsonText(value, setting.indent, setting.sorted);
       const text = setting.ascii
-        ? plain.replace(/[\u0080-\uffff]/g, (ch) => `\\u${ch.charCodeAt(0).toString(16).padStart(4, '0')}`)
+        ? plain.replace(
+            /[\u0080-\uffff]/g,
+            (ch) => `\\u${ch.charCodeAt(0).toString(16).padStart(4, '0')}`,
+          )
         : plain;
       yield* print(frame, setting.joined ? text : `${text}\n`);
       if (setting.last !== undefined) setting.last.isTrue = isTrue(value);

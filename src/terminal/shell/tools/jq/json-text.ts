@@ -5,7 +5,14 @@
 
 import { scanJsonTexts, type JsonNode } from '#etcd/api/json/scan.ts';
 
-export type Json = null | boolean | number | bigint | string | readonly Json[] | ReadonlyMap<string, Json>;
+export type Json =
+  | null
+  | boolean
+  | number
+  | bigint
+  | string
+  | readonly Json[]
+  | ReadonlyMap<string, Json>;
 
 /** A text that is no JSON. */
 export class JsonProblem extends Error {
@@ -29,7 +36,9 @@ function valueOf(node: JsonNode): Json {
       return node.text;
     case 'number': {
       const number = Number(node.text);
-      return Number.isInteger(number) && !Number.isSafeInteger(number) && /^-?\d+$/.test(node.text) ? BigInt(node.text) : number;
+      return Number.isInteger(number) && !Number.isSafeInteger(number) && /^-?\d+$/.test(node.text)
+        ? BigInt(node.text)
+        : number;
     }
     case 'bool':
       return node.value;
@@ -38,13 +47,18 @@ function valueOf(node: JsonNode): Json {
   }
 }
 
-const isList = (value: Exclude<Json, string | number | bigint | boolean | null>): value is readonly Json[] => Array.isArray(value);
-const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): number => (a < b ? -1 : a > b ? 1 : 0);
+const isList = (
+  value: Exclude<Json, string | number | bigint | boolean | null>,
+): value is readonly Json[] => Array.isArray(value);
+const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): number =>
+  a < b ? -1 : a > b ? 1 : 0;
 
 /** @param indent blanks a level, 0 for one line */
 export function jsonText(value: Json, indent: number | 'tab', sorted = false, level = 1): string {
-  if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4) return value.toExponential().replace(/-(\d)$/, '-0$1');
-  if (value === null || typeof value === 'boolean' || typeof value === 'number') return String(value);
+  if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4)
+    return value.toExponential().replace(/-(\d)$/, '-0$1');
+  if (value === null || typeof value === 'boolean' || typeof value === 'number')
+    return String(value);
   if (typeof value === 'bigint') return value.toString();
   if (typeof value === 'string') return JSON.stringify(value);
   const step = indent === 'tab' ? '\t' : ' '.repeat(indent);
@@ -54,7 +68,9 @@ export function jsonText(value: Json, indent: number | 'tab', sorted = false, le
   if (!isList(value)) {
     const entries = sorted ? [...value].toSorted(byText) : [...value];
     const colon = indent === 0 ? ':' : ': ';
-    return entries.length === 0 ? '{}' : `{${entries.map(([k, v]) => `${gap}${JSON.stringify(k)}${colon}${inner(v)}`).join(',')}${end}}`;
+    return entries.length === 0
+      ? '{}'
+      : `{${entries.map(([k, v]) => `${gap}${JSON.stringify(k)}${colon}${inner(v)}`).join(',')}${end}}`;
   }
   return value.length === 0 ? '[]' : `[${value.map((v) => gap + inner(v)).join(',')}${end}]`;
 }

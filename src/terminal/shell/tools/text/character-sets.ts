@@ -14,7 +14,16 @@ const CLASSES: Readonly<Record<string, string>> = {
   blank: ' \t',
   punct: '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~',
 };
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\', v: '\v', f: '\f', b: '\b', a: '\x07' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  '\\': '\\',
+  v: '\v',
+  f: '\f',
+  b: '\b',
+  a: '\x07',
+};
 
 /** Expands a set into its bytes, in order. Like GNU tr, this treats a multibyte character as separate bytes. */
 export function bytesOfSet(text: string): readonly number[] {
@@ -26,7 +35,9 @@ export function bytesOfSet(text: string): readonly number[] {
     alnum: `${CLASSES['digit'] ?? ''}${CLASSES['upper'] ?? ''}${CLASSES['lower'] ?? ''}`,
   };
   const items =
-    set.replace(/\[:(\w+):\]/g, (all, name: string) => classes[name]?.replace('\\', '\\\\') ?? all).match(/\\[0-7]{1,3}|\\?[^]/gu) ?? [];
+    set
+      .replace(/\[:(\w+):\]/g, (all, name: string) => classes[name]?.replace('\\', '\\\\') ?? all)
+      .match(/\\[0-7]{1,3}|\\?[^]/gu) ?? [];
   const plain = items.map((item) =>
     item.replace(/\\(.+)/s, (_, code: string) =>
       /[0-7]/.test(code) ? String.fromCharCode(Number.parseInt(code, 8)) : (ESCAPES[code] ?? code),

@@ -26,16 +26,25 @@ interface Search {
   readonly named: boolean;
 }
 
-export function* grep<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
+export function* grep<W>(
+  frame: ExecContext<W>,
+  args: readonly string[],
+  _name: string,
+): Task<number, W> {
   const { flags, all, rest } = readOptions(
     'grep',
-    args.map((arg, i) => (/^-(?:\w*e|-)$/.test(args[i - 1] ?? '') ? arg : arg.replace(/^-(?=\d+$)/, '-C'))),
+    args.map((arg, i) =>
+      /^-(?:\w*e|-)$/.test(args[i - 1] ?? '') ? arg : arg.replace(/^-(?=\d+$)/, '-C'),
+    ),
     LETTERS,
     LONG,
   );
   const isListed = flags.has('e') || flags.has('f');
-  if (!isListed && rest.length === 0) throw new CommandError('grep: usage: grep [OPTION]... PATTERNS [FILE]...', 2);
-  const lists = flags.has('f') ? yield* openInputs(frame, 'grep', all('f')) : { inputs: [], missing: 0 };
+  if (!isListed && rest.length === 0)
+    throw new CommandError('grep: usage: grep [OPTION]... PATTERNS [FILE]...', 2);
+  const lists = flags.has('f')
+    ? yield* openInputs(frame, 'grep', all('f'))
+    : { inputs: [], missing: 0 };
   if (lists.missing > 0) return 2;
   const patterns = isListed ? [...all('e'), ...(yield* readLines(lists.inputs))] : rest.slice(0, 1);
   const given = isListed ? rest : rest.slice(1);
@@ -51,7 +60,10 @@ export function* grep<W>(frame: ExecContext<W>, args: readonly string[], _name: 
   const alternatives = patterns
     .flatMap((p) => p.split('\n'))
     .map((p) => (has('F') ? patternText(p) : has('P') || has('E') ? p : extendedOf(p)));
-  const source = alternatives.length === 1 ? (alternatives[0] ?? '') : alternatives.map((p) => `(?:${p})`).join('|') || '(?!)';
+  const source =
+    alternatives.length === 1
+      ? (alternatives[0] ?? '')
+      : alternatives.map((p) => `(?:${p})`).join('|') || '(?!)';
   const whole = has('x') ? `^(?:${source})$` : has('w') ? `(?<!\\w)(?:${source})(?!\\w)` : source;
   const context = Number(flags.get('C') ?? '0');
   const { inputs, missing } = yield* openInputs(
@@ -76,10 +88,14 @@ export function* grep<W>(frame: ExecContext<W>, args: readonly string[], _name: 
   return missing > 0 ? 2 : found ? 0 : 1;
 }
 
-function* filesBelow<W>(frame: ExecContext<W>, roots: readonly string[]): Task<readonly string[], W> {
+function* filesBelow<W>(
+  frame: ExecContext<W>,
+  roots: readonly string[],
+): Task<readonly string[], W> {
   if (roots.length === 0) return (yield* filesBelow(frame, ['.'])).map((name) => name.slice(2));
   const files: string[] = [];
-  for (const root of roots) for (const { name, entry } of yield* walk(frame, root)) if (!entry.folder) files.push(name);
+  for (const root of roots)
+    for (const { name, entry } of yield* walk(frame, root)) if (!entry.folder) files.push(name);
   return files;
 }
 
@@ -104,9 +120,11 @@ function* searchOne<W>(frame: ExecContext<W>, input: Input, search: Search): Tas
       count++;
       if (has('q')) return count;
       if (!quiet && has('o')) {
-        for (const { text } of search.expression.all(line.text)) if (text !== '') yield* show(text, number, ':');
+        for (const { text } of search.expression.all(line.text))
+          if (text !== '') yield* show(text, number, ':');
       } else if (!quiet) {
-        if (printed > 0 && search.before + search.after > 0 && number - held.length > printed + 1) yield* print(frame, '--\n');
+        if (printed > 0 && search.before + search.after > 0 && number - held.length > printed + 1)
+          yield* print(frame, '--\n');
         for (const old of held) yield* show(old.text, old.number, '-');
         yield* show(line.text, number, ':');
         printed = number;

@@ -28,13 +28,23 @@ const echo: ShellCommand = function* (frame, args) {
 
 const printf: ShellCommand = function* (frame, args) {
   // A format such as `--- %s` is taken as one, though bash does not.
-  const { flags, rest: words } = readOptions('printf', /^-.*[\s%\\]|^---/.test(args[0] ?? '') ? ['--', ...args] : args, '+v:');
+  const { flags, rest: words } = readOptions(
+    'printf',
+    /^-.*[\s%\\]|^---/.test(args[0] ?? '') ? ['--', ...args] : args,
+    '+v:',
+  );
   const name = flags.get('v');
   const [first, ...rest] = words;
   if (first === undefined) throw new CommandError('printf: usage: printf format [arguments]', 2);
   const { host } = frame.state.shared;
   const time = (shown: string, seconds: string): string =>
-    formatDate(Number(seconds) < 0 ? host.epochMillis() + Math.floor(host.now() / 1000) : Number(seconds) * 1000, host.now(), shown);
+    formatDate(
+      Number(seconds) < 0
+        ? host.epochMillis() + Math.floor(host.now() / 1000)
+        : Number(seconds) * 1000,
+      host.now(),
+      shown,
+    );
   const text = format(first, rest, time);
   if (name === undefined) yield* print(frame, text);
   else assignTo(frame, name, textOfBytes(text));
@@ -57,7 +67,9 @@ const cat: ShellCommand = function* (frame, args) {
       for (let line = yield* readLine(pipe); line !== undefined; line = yield* readLine(pipe)) {
         if (flags.has('s') && wasEmpty && line.text === '') continue;
         wasEmpty = line.text === '';
-        const label = (flags.has('b') ? !wasEmpty : flags.has('n')) ? `${String(++number).padStart(6)}\t` : '';
+        const label = (flags.has('b') ? !wasEmpty : flags.has('n'))
+          ? `${String(++number).padStart(6)}\t`
+          : '';
         const text = line.text + (line.complete ? '\n' : '');
         yield* print(frame, label + (isShown ? visible(bytesOfText(text), flags) : text));
       }
@@ -83,7 +95,11 @@ function visible(data: Bytes, flags: ReadonlyMap<string, string>): string {
   const has = (letters: string): boolean => Array.from(letters).some((letter) => flags.has(letter));
   const [ends, tabs, others] = [has('AeE'), has('AtT'), has('Aetv')];
   const plain = (byte: number): string =>
-    byte < 32 ? `^${String.fromCharCode(byte + 64)}` : byte === 127 ? '^?' : String.fromCharCode(byte);
+    byte < 32
+      ? `^${String.fromCharCode(byte + 64)}`
+      : byte === 127
+        ? '^?'
+        : String.fromCharCode(byte);
   return Array.from(data, (byte) => {
     if (byte === 10) return ends ? '$\n' : '\n';
     if (byte === 9) return tabs ? '^I' : '\t';
@@ -104,7 +120,9 @@ function countOf(
   /** What stands above the lines of a file. */
   readonly title: (name: string, index: number) => string;
 } {
-  const plain = args.map((a, i) => (/^[-+]\d+$/.test(a) && !/^-[nc]$/.test(args[i - 1] ?? '') ? `-n${a.replace('-', '')}` : a));
+  const plain = args.map((a, i) =>
+    /^[-+]\d+$/.test(a) && !/^-[nc]$/.test(args[i - 1] ?? '') ? `-n${a.replace('-', '')}` : a,
+  );
   const { flags, rest } = readOptions(
     tool,
     plain,
@@ -113,7 +131,8 @@ function countOf(
   );
   const isNamed = flags.has('v') || (rest.length > 1 && !flags.has('q'));
   return {
-    title: (name, index) => (isNamed ? `${index > 0 ? '\n' : ''}==> ${name === '-' ? 'standard input' : name} <==\n` : ''),
+    title: (name, index) =>
+      isNamed ? `${index > 0 ? '\n' : ''}==> ${name === '-' ? 'standard input' : name} <==\n` : '',
     count: flags.get('c') ?? flags.get('n') ?? '10',
     bytes: flags.has('c'),
     rest,
@@ -170,14 +189,27 @@ const tail: ShellCommand = function* (frame, args) {
   for (const [i, { name, pipe }] of inputs.entries()) {
     yield* print(frame, title(name, i));
     const data: Bytes = yield* readAll(pipe);
-    if (bytes) yield* print(frame, fromStart ? data.subarray(wanted - 1) : data.subarray(Math.max(0, data.length - wanted)));
+    if (bytes)
+      yield* print(
+        frame,
+        fromStart ? data.subarray(wanted - 1) : data.subarray(Math.max(0, data.length - wanted)),
+      );
     else {
       const lines = textOfBytes(data).split(/(?<=\n)/);
-      yield* print(frame, (fromStart ? lines.slice(Math.max(0, wanted - 1)) : wanted === 0 ? [] : lines.slice(-wanted)).join(''));
+      yield* print(
+        frame,
+        (fromStart
+          ? lines.slice(Math.max(0, wanted - 1))
+          : wanted === 0
+            ? []
+            : lines.slice(-wanted)
+        ).join(''),
+      );
     }
   }
   const [file] = rest;
-  if (follow && rest.length > 1) throw unsupported('tail', '-f with several files', 'use one `tail -f FILE &` for each');
+  if (follow && rest.length > 1)
+    throw unsupported('tail', '-f with several files', 'use one `tail -f FILE &` for each');
   if (follow && file !== undefined) {
     const path = resolvePath(file, frame.state.cwd);
     let seen: number | undefined;
@@ -224,19 +256,33 @@ const wc: ShellCommand = function* (frame, args) {
 };
 
 const uniq: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('uniq', args, 'cdui', 'count=c repeated=d unique=u ignore-case=i');
+  const { flags, rest } = readOptions(
+    'uniq',
+    args,
+    'cdui',
+    'count=c repeated=d unique=u ignore-case=i',
+  );
   if (rest.length > 1) throw unsupported('uniq', 'a file for the output', 'use >');
   const { inputs, missing } = yield* openInputs(frame, 'uniq', rest);
   if (missing > 0) return 1;
   const groups: { readonly line: string; count: number }[] = [];
   for (const line of yield* readLines(inputs)) {
     const last = groups.at(-1);
-    const isSame = last !== undefined && (flags.has('i') ? last.line.toLowerCase() === line.toLowerCase() : last.line === line);
+    const isSame =
+      last !== undefined &&
+      (flags.has('i') ? last.line.toLowerCase() === line.toLowerCase() : last.line === line);
     if (isSame) last.count++;
     else groups.push({ line, count: 1 });
   }
-  const kept = groups.filter((g) => (!flags.has('d') || g.count > 1) && (!flags.has('u') || g.count === 1));
-  yield* print(frame, kept.map((g) => `${flags.has('c') ? `${String(g.count).padStart(7)} ` : ''}${g.line}\n`).join(''));
+  const kept = groups.filter(
+    (g) => (!flags.has('d') || g.count > 1) && (!flags.has('u') || g.count === 1),
+  );
+  yield* print(
+    frame,
+    kept
+      .map((g) => `${flags.has('c') ? `${String(g.count).padStart(7)} ` : ''}${g.line}\n`)
+      .join(''),
+  );
   return 0;
 };
 
@@ -244,7 +290,8 @@ const uniq: ShellCommand = function* (frame, args) {
 function places(list: string): (at: number) => boolean {
   const ranges = list.split(',').map((part) => {
     const match = /^(\d*)(-|$)(\d*)$/.exec(part);
-    if (match === null || part === '' || part === '-') throw new CommandError(`cut: invalid field value '${part}'`);
+    if (match === null || part === '' || part === '-')
+      throw new CommandError(`cut: invalid field value '${part}'`);
     const from = Number(match[1] === '' ? '1' : match[1]);
     return [from, match[2] === '' ? from : match[3] === '' ? Infinity : Number(match[3])] as const;
   });
@@ -259,7 +306,8 @@ const cut: ShellCommand = function* (frame, args) {
     'delimiter=d fields=f characters=c bytes=b only-delimited=s output-delimiter: complement',
   );
   const list = flags.get('f') ?? flags.get('c') ?? flags.get('b');
-  if (list === undefined) throw new CommandError('cut: you must specify a list of bytes, characters, or fields');
+  if (list === undefined)
+    throw new CommandError('cut: you must specify a list of bytes, characters, or fields');
   const isChosen = places(list);
   const delimiter = flags.has('f') ? (flags.get('d') ?? '\t') : '';
   if (delimiter.length > 1) throw new CommandError('cut: the delimiter must be a single character');
@@ -274,15 +322,25 @@ const cut: ShellCommand = function* (frame, args) {
           : line.text.split(delimiter);
       if (delimiter !== '' && pieces.length === 1) {
         if (!flags.has('s')) yield* print(frame, `${line.text}\n`);
-      } else yield* print(frame, `${pieces.filter((_, i) => isChosen(i + 1) !== flags.has('complement')).join(joint)}\n`);
+      } else
+        yield* print(
+          frame,
+          `${pieces.filter((_, i) => isChosen(i + 1) !== flags.has('complement')).join(joint)}\n`,
+        );
     }
   return missing > 0 ? 1 : 0;
 };
 
 const tr: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('tr', args, '+dscCt', 'delete=d squeeze-repeats=s complement=c truncate-set1=t');
+  const { flags, rest } = readOptions(
+    'tr',
+    args,
+    '+dscCt',
+    'delete=d squeeze-repeats=s complement=c truncate-set1=t',
+  );
   const [from = '', to = ''] = rest;
-  if (rest.length < (flags.has('d') || flags.has('s') ? 1 : 2)) throw new CommandError('tr: missing operand');
+  if (rest.length < (flags.has('d') || flags.has('s') ? 1 : 2))
+    throw new CommandError('tr: missing operand');
 
   const target = bytesOfSet(to.replace(/\[(\\?.)\*\]$/, '$1'));
   const source = bytesOfSet(from).slice(0, flags.has('t') && to !== '' ? target.length : undefined);
@@ -290,15 +348,22 @@ const tr: ShellCommand = function* (frame, args) {
   const has = (byte: number): boolean => source.includes(byte) !== complement;
   const replace = (byte: number): number => {
     if (!has(byte) || target.length === 0) return byte;
-    return complement ? (target.at(-1) ?? byte) : (target[Math.min(source.indexOf(byte), target.length - 1)] ?? byte);
+    return complement
+      ? (target.at(-1) ?? byte)
+      : (target[Math.min(source.indexOf(byte), target.length - 1)] ?? byte);
   };
   let last: number | undefined;
-  for (let data: Bytes = yield* readSome(frame.streams.stdin); data.length > 0; data = yield* readSome(frame.streams.stdin)) {
+  for (
+    let data: Bytes = yield* readSome(frame.streams.stdin);
+    data.length > 0;
+    data = yield* readSome(frame.streams.stdin)
+  ) {
     const out: number[] = [];
     for (const byte of data) {
       if (flags.has('d') && has(byte)) continue;
       const next = flags.has('d') ? byte : replace(byte);
-      if (flags.has('s') && next === last && (rest.length > 1 ? target.includes(next) : has(next))) continue;
+      if (flags.has('s') && next === last && (rest.length > 1 ? target.includes(next) : has(next)))
+        continue;
       last = next;
       out.push(next);
     }
@@ -308,12 +373,22 @@ const tr: ShellCommand = function* (frame, args) {
 };
 
 const tee: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('tee', args, 'aip', 'append=a ignore-interrupts=i output-error');
+  const { flags, rest } = readOptions(
+    'tee',
+    args,
+    'aip',
+    'append=a ignore-interrupts=i output-error',
+  );
   const { host } = frame.state.shared;
   const sinks: Sink[] = [];
   for (const name of rest) sinks.push(yield* openSink(name, flags.has('a'), frame));
-  const write = (path: string, data: Bytes, append: boolean) => host.file({ type: 'write', path, data, append });
-  for (let data: Bytes = yield* readSome(frame.streams.stdin); data.length > 0; data = yield* readSome(frame.streams.stdin)) {
+  const write = (path: string, data: Bytes, append: boolean) =>
+    host.file({ type: 'write', path, data, append });
+  for (
+    let data: Bytes = yield* readSome(frame.streams.stdin);
+    data.length > 0;
+    data = yield* readSome(frame.streams.stdin)
+  ) {
     yield* print(frame, data);
     for (const sink of sinks) yield* writeTo(sink, data, write);
   }
@@ -322,10 +397,17 @@ const tee: ShellCommand = function* (frame, args) {
 };
 
 /** Each line changed, or the lines in another order. A line has its end with it, if it has one. */
-const overLines = (tool: string, change: (lines: readonly string[]) => readonly string[]): ShellCommand =>
+const overLines = (
+  tool: string,
+  change: (lines: readonly string[]) => readonly string[],
+): ShellCommand =>
   function* (frame, args) {
     const { inputs, missing } = yield* openInputs(frame, tool, readOptions(tool, args, '').rest);
-    for (const { pipe } of inputs) yield* print(frame, change(textOfBytes(yield* readAll(pipe)).match(/[^\n]+\n?|\n/g) ?? []).join(''));
+    for (const { pipe } of inputs)
+      yield* print(
+        frame,
+        change(textOfBytes(yield* readAll(pipe)).match(/[^\n]+\n?|\n/g) ?? []).join(''),
+      );
     return missing > 0 ? 1 : 0;
   };
 
@@ -335,17 +417,29 @@ const nl: ShellCommand = (frame, args, name) => {
   const [width, gap] = [Math.min(Number(flags.get('w') ?? 6), 100), flags.get('s') ?? '\t'];
   let number = 0;
   const numbered = (line: string): string =>
-    line === '' && flags.get('b') !== 'a' ? ''.padEnd(width + gap.length) : String(++number).padStart(width) + gap + line;
-  return overLines(name, (lines) => lines.map((line) => `${numbered(line.replace('\n', ''))}\n`))(frame, rest, name);
+    line === '' && flags.get('b') !== 'a'
+      ? ''.padEnd(width + gap.length)
+      : String(++number).padStart(width) + gap + line;
+  return overLines(name, (lines) => lines.map((line) => `${numbered(line.replace('\n', ''))}\n`))(
+    frame,
+    rest,
+    name,
+  );
 };
 
 const byteSize = (text: string): number => bytesOfText(text).length;
 
 /** `column -t`: words in columns; `-s` says what stands between them. */
 const column: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('column', args, 'ts:o:n', 'table=t separator=s output-separator=o');
+  const { flags, rest } = readOptions(
+    'column',
+    args,
+    'ts:o:n',
+    'table=t separator=s output-separator=o',
+  );
   const { inputs, missing } = yield* openInputs(frame, 'column', rest);
-  if (!flags.has('t')) yield* printError(frame, 'column: lists are not filled into columns here: this is column -t\n');
+  if (!flags.has('t'))
+    yield* printError(frame, 'column: lists are not filled into columns here: this is column -t\n');
   const rows = columns(yield* readLines(inputs), flags.get('s') ?? '', flags.get('o') ?? '  ');
   yield* print(frame, rows.map((row) => `${row}\n`).join(''));
   return missing > 0 ? 1 : 0;
@@ -363,8 +457,13 @@ function columns(lines: readonly string[], separators: string, gap: string): rea
   };
   const rows = lines.filter((line) => line !== '').map(split);
   const widths: number[] = [];
-  for (const row of rows) for (const [i, word] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, byteSize(word));
-  return rows.map((row) => row.map((word, i) => (i === widths.length - 1 ? word : word.padEnd(widths[i] ?? 0) + gap)).join(''));
+  for (const row of rows)
+    for (const [i, word] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, byteSize(word));
+  return rows.map((row) =>
+    row
+      .map((word, i) => (i === widths.length - 1 ? word : word.padEnd(widths[i] ?? 0) + gap))
+      .join(''),
+  );
 }
 
 /** `fold`: lines of at most so many characters; `-s` cuts at blanks. */
@@ -414,7 +513,9 @@ export const LINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   tr,
   tee,
   tac: overLines('tac', (lines) => lines.toReversed()),
-  rev: overLines('rev', (lines) => lines.map((line) => line.replace(/[^\n]+/, (text) => Array.from(text).toReversed().join('')))),
+  rev: overLines('rev', (lines) =>
+    lines.map((line) => line.replace(/[^\n]+/, (text) => Array.from(text).toReversed().join(''))),
+  ),
   nl,
   column,
   envsubst,

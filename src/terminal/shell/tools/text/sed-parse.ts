@@ -45,13 +45,15 @@ export type SedCommand = Place &
 export function parseSed(script: string, extended: boolean): readonly SedCommand[] {
   const reader = new Reader(script, extended);
   const commands: SedCommand[] = [];
-  for (let next = reader.command(); next !== undefined; next = reader.command()) commands.push(next);
+  for (let next = reader.command(); next !== undefined; next = reader.command())
+    commands.push(next);
   return commands;
 }
 
 const problem = (message: string): CommandError => new CommandError(`sed: ${message}`);
 
-const characterOf = (escape: string): string => textOfBytes(unescape(escape)).replace(/[\\.*[^$]/g, '\\$&');
+const characterOf = (escape: string): string =>
+  textOfBytes(unescape(escape)).replace(/[\\.*[^$]/g, '\\$&');
 
 class Reader {
   readonly #text: string;
@@ -70,7 +72,8 @@ class Reader {
   }
 
   command(): SedCommand | undefined {
-    for (this.#skip(/[\s;]/); this.#text[this.#at] === '#'; this.#skip(/[\s;]/)) this.#skip(/[^\n]/);
+    for (this.#skip(/[\s;]/); this.#text[this.#at] === '#'; this.#skip(/[\s;]/))
+      this.#skip(/[^\n]/);
     if (this.#at >= this.#text.length) return undefined;
     const from = this.#address();
     let to: Address | undefined;
@@ -87,7 +90,8 @@ class Reader {
     this.#skip(/ /);
     const place = { from, to, negated };
     const name = this.#text[this.#at++] ?? '';
-    if (name === 'q' && /^ *\d/.test(this.#text.slice(this.#at))) throw unsupported('sed', 'q with an exit code', 'use grep -q');
+    if (name === 'q' && /^ *\d/.test(this.#text.slice(this.#at)))
+      throw unsupported('sed', 'q with an exit code', 'use grep -q');
     switch (name) {
       case 's':
         return { ...place, ...this.#substitution() };
@@ -125,7 +129,9 @@ class Reader {
         return {
           ...place,
           type: name,
-          text: line.replace(/^\s*(?:\\\n?)?/, '').replace(/\\(.)/gs, (_, ch: string) => (ch === 'n' ? '\n' : ch === 't' ? '\t' : ch)),
+          text: line
+            .replace(/^\s*(?:\\\n?)?/, '')
+            .replace(/\\(.)/gs, (_, ch: string) => (ch === 'n' ? '\n' : ch === 't' ? '\t' : ch)),
         };
       }
       case '':
@@ -173,7 +179,8 @@ class Reader {
     let out = '';
     while (this.#at < this.#text.length) {
       POSIX_SET.lastIndex = this.#at;
-      const ch = (hasSets ? POSIX_SET.exec(this.#text)?.[0] : undefined) ?? this.#text.charAt(this.#at);
+      const ch =
+        (hasSets ? POSIX_SET.exec(this.#text)?.[0] : undefined) ?? this.#text.charAt(this.#at);
       this.#at += ch.length;
       if (ch === delimiter) return out;
       if (ch === '\\') {
@@ -184,7 +191,9 @@ class Reader {
     throw problem("unterminated `s' command or address");
   }
 
-  #substitution(): Extract<SedCommand, { readonly type: 's' }> extends infer S ? Omit<S, keyof Place> : never {
+  #substitution(): Extract<SedCommand, { readonly type: 's' }> extends infer S
+    ? Omit<S, keyof Place>
+    : never {
     const delimiter = this.#text[this.#at++] ?? '/';
     const source = this.#delimited(delimiter, true);
     const by = this.#delimited(delimiter);
@@ -195,7 +204,14 @@ class Reader {
     const replacement = pieces(by);
     if (replacement.some((piece) => typeof piece === 'number' && piece >= expression.names.length))
       throw problem("invalid reference on `s' command's RHS");
-    return { type: 's', expression, replacement, global: flags.includes('g'), nth, print: flags.includes('p') };
+    return {
+      type: 's',
+      expression,
+      replacement,
+      global: flags.includes('g'),
+      nth,
+      print: flags.includes('p'),
+    };
   }
 
   #transliteration(): ReadonlyMap<string, string> {

@@ -7,18 +7,29 @@ import type { Match } from '#terminal/shell/regex/regex.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { readAll, readSome } from '#terminal/shell/streams.ts';
 import { linesOf, openInputs, readLines, type Input } from '#terminal/shell/tools/inputs.ts';
-import { parseSed, type Address, type SedCommand, type Piece } from '#terminal/shell/tools/text/sed-parse.ts';
+import {
+  parseSed,
+  type Address,
+  type SedCommand,
+  type Piece,
+} from '#terminal/shell/tools/text/sed-parse.ts';
 import { bytesOfText, textOfBytes, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
 
-export function* sed<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
+export function* sed<W>(
+  frame: ExecContext<W>,
+  args: readonly string[],
+  _name: string,
+): Task<number, W> {
   const { flags, all, rest } = readOptions(
     'sed',
     args,
     'nErsuzi::e:f:',
     'quiet=n silent=n unbuffered=u regexp-extended=E in-place=i expression=e file=f null-data=z',
   );
-  const lists = flags.has('f') ? yield* openInputs(frame, 'sed', all('f')) : { inputs: [], missing: 0 };
+  const lists = flags.has('f')
+    ? yield* openInputs(frame, 'sed', all('f'))
+    : { inputs: [], missing: 0 };
   if (lists.missing > 0) return 1;
   const script = [...all('e'), ...(yield* readLines(lists.inputs))];
   const [first, ...others] = rest;
@@ -27,7 +38,8 @@ export function* sed<W>(frame: ExecContext<W>, args: readonly string[], _name: s
   const files = script.length > 0 ? rest : others;
   const commands = parseSed(text, flags.has('E') || flags.has('r'));
   const { inputs, missing } = yield* openInputs(frame, 'sed', files);
-  const newEditor = (): Editor => new Editor(commands, flags.has('n'), flags.has('z') ? '\0' : '\n');
+  const newEditor = (): Editor =>
+    new Editor(commands, flags.has('n'), flags.has('z') ? '\0' : '\n');
   if (!flags.has('i')) {
     for (const some of flags.has('s') ? inputs.map((input) => [input]) : [inputs])
       yield* edit(some, newEditor(), (piece) => print(frame, piece));
@@ -46,7 +58,11 @@ export function* sed<W>(frame: ExecContext<W>, args: readonly string[], _name: s
 }
 
 /** Edits lines as they come: the output of a watch has no end. */
-function* edit<W>(inputs: readonly Input[], editor: Editor, say: (text: string) => Task<void, W>): Task<void, W> {
+function* edit<W>(
+  inputs: readonly Input[],
+  editor: Editor,
+  say: (text: string) => Task<void, W>,
+): Task<void, W> {
   const steps = editor.run();
   const pipes = inputs.map(({ pipe }) => pipe);
   let begun: Bytes[] = [];
@@ -144,7 +160,10 @@ class Editor {
 
   /** Where a jump leads: after its label, or to the end. */
   #placeOf(label: string): number {
-    const at = label === '' ? this.#commands.length : this.#commands.findIndex((c) => c.type === ':' && c.label === label);
+    const at =
+      label === ''
+        ? this.#commands.length
+        : this.#commands.findIndex((c) => c.type === ':' && c.label === label);
     if (at < 0) throw new CommandError(`sed: can't find label for jump to \`${label}'`);
     return at;
   }
@@ -166,7 +185,8 @@ class Editor {
     for (let at = 0; at < this.#commands.length; at++) {
       const command = this.#commands[at];
       if (command === undefined) break;
-      const isLast = (command.from?.type === 'last' || command.to?.type === 'last') && !(yield* this.#hasLine());
+      const isLast =
+        (command.from?.type === 'last' || command.to?.type === 'last') && !(yield* this.#hasLine());
       const applied = applies(command, this.#next, isLast, this.#space, this.#within);
       if (!applied) {
         if (command.type === '{') at = this.#endOfBlock(at);
@@ -187,7 +207,8 @@ class Editor {
           const jump = command.type === 'b' || hasChanged === (command.type === 't');
           if (command.type !== 'b') hasChanged = false;
           if (jump) at = this.#placeOf(command.label);
-          if (++jumps > JUMPS_MAX) throw new CommandError(`sed: more than ${JUMPS_MAX} jumps in one line`);
+          if (++jumps > JUMPS_MAX)
+            throw new CommandError(`sed: more than ${JUMPS_MAX} jumps in one line`);
           break;
         }
         case 'n':
@@ -221,7 +242,8 @@ class Editor {
 
   #simple(command: SedCommand): void {
     const space = this.#space;
-    if (command.type === 'y') this.#space = Array.from(space, (ch) => command.map.get(ch) ?? ch).join('');
+    if (command.type === 'y')
+      this.#space = Array.from(space, (ch) => command.map.get(ch) ?? ch).join('');
     else if (command.type === 'p') this.#out.push(space);
     else if (command.type === 'P') this.#out.push(space.split('\n')[0] ?? '');
     else if (command.type === '=') this.#out.push(String(this.#next));
@@ -252,7 +274,10 @@ function replacementOf(pieces: readonly Piece[], groups: readonly string[]): str
   return out;
 }
 
-function substitute(text: string, command: Extract<SedCommand, { readonly type: 's' }>): { readonly text: string; readonly count: number } {
+function substitute(
+  text: string,
+  command: Extract<SedCommand, { readonly type: 's' }>,
+): { readonly text: string; readonly count: number } {
   let seen = 0;
   let count = 0;
   const by = (match: Match): string => {
@@ -269,26 +294,37 @@ function substitute(text: string, command: Extract<SedCommand, { readonly type: 
 
 function matches(address: Address, number: number, last: boolean, text: string): boolean {
   if (address.type === 'line') return number === address.line;
-  if (address.type === 'step') return number >= address.first && (number - address.first) % address.step === 0;
+  if (address.type === 'step')
+    return number >= address.first && (number - address.first) % address.step === 0;
   if (address.type === 'more') return false;
   if (address.type === 'last') return last;
   return address.expression.test(text);
 }
 
-function applies(command: SedCommand, number: number, last: boolean, text: string, within: Map<SedCommand, number>): boolean {
+function applies(
+  command: SedCommand,
+  number: number,
+  last: boolean,
+  text: string,
+  within: Map<SedCommand, number>,
+): boolean {
   const { from } = command;
   const to =
-    command.to?.type === 'more' ? ({ type: 'line', line: (within.get(command) ?? number) + command.to.lines } as const) : command.to;
+    command.to?.type === 'more'
+      ? ({ type: 'line', line: (within.get(command) ?? number) + command.to.lines } as const)
+      : command.to;
   let hit: boolean;
   if (from === undefined) hit = true;
   else if (to === undefined) hit = matches(from, number, last, text);
   else if (within.has(command) || (number === 1 && from.type === 'line' && from.line === 0)) {
     hit = true;
     if (number === 1) within.set(command, number);
-    if (to.type === 'line' ? number >= to.line : matches(to, number, last, text)) within.delete(command);
+    if (to.type === 'line' ? number >= to.line : matches(to, number, last, text))
+      within.delete(command);
   } else {
     hit = matches(from, number, last, text);
-    if (hit && !(to.type === 'line' && to.line <= number) && !(to.type === 'last' && last)) within.set(command, number);
+    if (hit && !(to.type === 'line' && to.line <= number) && !(to.type === 'last' && last))
+      within.set(command, number);
   }
   return hit !== command.negated;
 }

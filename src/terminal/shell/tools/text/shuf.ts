@@ -13,7 +13,8 @@ const LINES_MAX = 1_000_000;
 export const shuf: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('shuf', args, 'ei:n:', 'echo=e input-range=i head-count=n');
   const [, low, high] = /^(\d{1,9})-(\d{1,9})$/.exec(flags.get('i') ?? '') ?? [];
-  if (flags.has('i') && low === undefined) throw unsupported('shuf', 'this -i', 'use LOW-HIGH, with at most 9 digits');
+  if (flags.has('i') && low === undefined)
+    throw unsupported('shuf', 'this -i', 'use LOW-HIGH, with at most 9 digits');
   const { inputs, missing } = yield* openInputs(frame, 'shuf', flags.has('e') ? [] : rest);
   const lines = flags.has('e') || flags.has('i') ? rest : yield* readLines(inputs);
   const size = flags.has('i') ? Number(high) - Number(low) + 1 : lines.length;

@@ -35,7 +35,9 @@ export const sort: ShellCommand = function* (frame, args) {
         .filter((item) => item !== '')
     : read;
   const sorted = lines.toSorted((a, b) => byKeys(a, b) || sign * byText(a, b));
-  const kept = flags.has('u') ? sorted.filter((line, i) => i === 0 || byKeys(line, sorted[i - 1] ?? '') !== 0) : sorted;
+  const kept = flags.has('u')
+    ? sorted.filter((line, i) => i === 0 || byKeys(line, sorted[i - 1] ?? '') !== 0)
+    : sorted;
   if (flags.has('c') || flags.has('C')) return lines.every((line, i) => line === kept[i]) ? 0 : 1;
   const text = kept.map((line) => line + end).join('');
   const file = flags.get('o');
@@ -46,9 +48,13 @@ export const sort: ShellCommand = function* (frame, args) {
 
 /** @param key `2,3nr`, whose letters take the place of the command's; undefined: the whole line */
 function orderOf(key: string | undefined, flags: Options['flags']): Order {
-  const [, from, offset = '1', to, until] = /^(\d+)(?:\.(\d+))?[bfghnrMV]*(?:,(\d+)(?:\.(\d+))?[bfghnrMV]*)?$/.exec(key ?? '') ?? [];
-  if (key !== undefined && from === undefined) throw new CommandError(`sort: invalid field specification '${key}'`, 2);
-  const letters = (key ?? '').replace(/[\d.,]/g, '') || [...flags.keys()].filter((name) => name.length === 1).join('');
+  const [, from, offset = '1', to, until] =
+    /^(\d+)(?:\.(\d+))?[bfghnrMV]*(?:,(\d+)(?:\.(\d+))?[bfghnrMV]*)?$/.exec(key ?? '') ?? [];
+  if (key !== undefined && from === undefined)
+    throw new CommandError(`sort: invalid field specification '${key}'`, 2);
+  const letters =
+    (key ?? '').replace(/[\d.,]/g, '') ||
+    [...flags.keys()].filter((name) => name.length === 1).join('');
   const separator = flags.get('t');
   const keyOf = (line: string): string => {
     if (from === undefined && !letters.includes('b')) return line;
@@ -67,14 +73,21 @@ function orderOf(key: string | undefined, flags: Options['flags']): Order {
     if (letters.includes('V')) return byVersion(x, y);
     return letters.includes('f') ? byText(x.toUpperCase(), y.toUpperCase()) : byText(x, y);
   };
-  const ignored = letters.includes('d') ? /[^A-Za-z\d \t]/g : letters.includes('i') ? /[^ -~]/g : undefined;
-  const counted = (line: string): string => (ignored === undefined ? keyOf(line) : keyOf(line).replace(ignored, ''));
+  const ignored = letters.includes('d')
+    ? /[^A-Za-z\d \t]/g
+    : letters.includes('i')
+      ? /[^ -~]/g
+      : undefined;
+  const counted = (line: string): string =>
+    ignored === undefined ? keyOf(line) : keyOf(line).replace(ignored, '');
   return (a, b) => (letters.includes('r') ? -1 : 1) * compare(counted(a), counted(b));
 }
 
-const monthIn = (text: string): number => MONTHS.findIndex((name) => text.trim().toUpperCase().startsWith(name.slice(0, 3).toUpperCase()));
+const monthIn = (text: string): number =>
+  MONTHS.findIndex((name) => text.trim().toUpperCase().startsWith(name.slice(0, 3).toUpperCase()));
 
-const unitIn = (text: string): number => 'KMGTP'.indexOf(/^\s*[\d.]+([kKMGTP])/.exec(text)?.[1]?.toUpperCase() ?? '-');
+const unitIn = (text: string): number =>
+  'KMGTP'.indexOf(/^\s*[\d.]+([kKMGTP])/.exec(text)?.[1]?.toUpperCase() ?? '-');
 const numberIn = (text: string): number => Number(/^\s*-?\d*\.?\d*/.exec(text)?.[0] ?? '0') || 0;
 /** etcd's ids differ beyond what a float holds. */
 const wholeIn = (text: string): bigint => BigInt(/^\s*-?\d+/.exec(text)?.[0] ?? 0);

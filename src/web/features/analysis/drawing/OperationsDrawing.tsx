@@ -6,7 +6,10 @@
 import type { JSX } from 'react';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
 import { formatTime } from '#web/i18n/measure.ts';
-import { OPERATIONS, type OperationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
+import {
+  OPERATIONS,
+  type OperationsScene,
+} from '#web/features/analysis/drawing/operations-scene.ts';
 
 export interface OperationsDrawingProps {
   readonly scene: OperationsScene;
@@ -18,13 +21,26 @@ export interface OperationsDrawingProps {
 
 const barPath = (x: number, y: number, width: number, open: boolean): string => {
   const bottom = y + OPERATIONS.bar;
-  return open ? `M${x + width} ${y}H${x}V${bottom}H${x + width}` : `M${x} ${y}H${x + width}V${bottom}H${x}Z`;
+  return open
+    ? `M${x + width} ${y}H${x}V${bottom}H${x + width}`
+    : `M${x} ${y}H${x + width}V${bottom}H${x}Z`;
 };
 
-export function OperationsDrawing({ scene, clientOf, titleOf, timeOf = formatTime }: OperationsDrawingProps): JSX.Element {
+export function OperationsDrawing({
+  scene,
+  clientOf,
+  titleOf,
+  timeOf = formatTime,
+}: OperationsDrawingProps): JSX.Element {
   const { width, height, lanes, bars, from, to } = scene;
   return (
-    <svg className="operations-drawing" width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden>
+    <svg
+      className="operations-drawing"
+      width={width}
+      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      aria-hidden
+    >
       <text className="life-time" x={OPERATIONS.labels} y={12}>
         {timeOf(from)}
       </text>
@@ -45,7 +61,9 @@ export function OperationsDrawing({ scene, clientOf, titleOf, timeOf = formatTim
           className={`operation operation-${operation.outcome}${write ? ' operation-write' : ''}${impossible ? ' operation-impossible' : ''}`}
         >
           <path className="operation-bar" d={barPath(x, y + 4, wide, open)} />
-          {point !== undefined && <path className="operation-point" d={`M${point} ${y}V${y + OPERATIONS.row - 3}`} />}
+          {point !== undefined && (
+            <path className="operation-point" d={`M${point} ${y}V${y + OPERATIONS.row - 3}`} />
+          )}
           <title>{titleOf(operation)}</title>
         </g>
       ))}

@@ -15,10 +15,22 @@ export interface RequestLifeDrawingProps {
   readonly onChoose: (stage: LifeStage) => void;
 }
 
-export function RequestLifeDrawing({ scene, nameOf, markOf, focused, onChoose }: RequestLifeDrawingProps): JSX.Element {
+export function RequestLifeDrawing({
+  scene,
+  nameOf,
+  markOf,
+  focused,
+  onChoose,
+}: RequestLifeDrawingProps): JSX.Element {
   const { width, height, rows, ticks } = scene;
   return (
-    <svg className="life-drawing" width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden>
+    <svg
+      className="life-drawing"
+      width={width}
+      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      aria-hidden
+    >
       {ticks.map(({ x, micros }) => (
         <g key={micros} className="life-tick">
           <path d={`M${x} ${LIFE.axis - 5}V${height}`} />
@@ -42,9 +54,18 @@ export function RequestLifeDrawing({ scene, nameOf, markOf, focused, onChoose }:
           {form === 'moment' ? (
             <path className="life-mark" d={`M${x} ${y + 3}V${y + LIFE.row - 5}`} />
           ) : (
-            <rect className="life-bar" x={x} y={y + 5} width={wide} height={LIFE.bar} rx={form === 'disk' ? 0 : 3} />
+            <rect
+              className="life-bar"
+              x={x}
+              y={y + 5}
+              width={wide}
+              height={LIFE.bar}
+              rx={form === 'disk' ? 0 : 3}
+            />
           )}
-          {stage.lost && <path className="msg-cross" d={`M${x + wide - 4} ${y + 6}l8 8m0 -8l-8 8`} />}
+          {stage.lost && (
+            <path className="msg-cross" d={`M${x + wide - 4} ${y + 6}l8 8m0 -8l-8 8`} />
+          )}
           <text className="life-time" x={text.x} y={y + 14} textAnchor={text.anchor}>
             {micros === undefined ? '…' : form === 'moment' ? '' : durationText(micros)}
           </text>

@@ -4,11 +4,20 @@ import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
 import type { LifeStage, RequestLife } from '#protocol/explain/request-life.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
-import { linearizationPoints, OPERATIONS, operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
+import {
+  linearizationPoints,
+  OPERATIONS,
+  operationsScene,
+} from '#web/features/analysis/drawing/operations-scene.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { LIFE, requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 
-const stage = (kind: LifeStage['kind'], from: number, to: number | undefined, changed: Partial<LifeStage> = {}): LifeStage => ({
+const stage = (
+  kind: LifeStage['kind'],
+  from: number,
+  to: number | undefined,
+  changed: Partial<LifeStage> = {},
+): LifeStage => ({
   kind,
   lane: 'etcd-1',
   origin: undefined,
@@ -48,12 +57,22 @@ describe('the life of a request', () => {
       [0, 0.2, 0.2, 0.2, 0.8].map((share) => Math.round(LIFE.labels + share * room)),
     );
     expect(Math.round(scene.rows[0]?.width ?? 0)).toBe(Math.round(0.2 * room));
-    expect(scene.rows.map(({ form }) => form)).toEqual(['client', 'moment', 'disk', 'message', 'client']);
+    expect(scene.rows.map(({ form }) => form)).toEqual([
+      'client',
+      'moment',
+      'disk',
+      'message',
+      'client',
+    ]);
     expect(scene.ticks.map(({ micros }) => micros)).toEqual([0, 5000, 10_000]);
   });
 
   it('draws up to now what lasts', () => {
-    const [row] = requestLifeScene({ ...life, micros: undefined, stages: [stage('call', 1000, undefined)] }, 21_000, 458).rows;
+    const [row] = requestLifeScene(
+      { ...life, micros: undefined, stages: [stage('call', 1000, undefined)] },
+      21_000,
+      458,
+    ).rows;
     expect(row?.micros).toBeUndefined();
     expect(Math.round(row?.width ?? 0)).toBe(458 - LIFE.labels - 8);
   });
@@ -68,7 +87,12 @@ describe('the life of a request', () => {
   it('is text', () => {
     const scene = requestLifeScene(life, 11_000, 400);
     const svg = renderToStaticMarkup(
-      <RequestLifeDrawing scene={scene} nameOf={({ kind }) => kind} markOf={() => 'none'} onChoose={() => undefined} />,
+      <RequestLifeDrawing
+        scene={scene}
+        nameOf={({ kind }) => kind}
+        markOf={() => 'none'}
+        onChoose={() => undefined}
+      />,
     );
     expect(svg).toContain('life-row life-disk"');
     expect(svg).toContain('life-row life-message life-decisive life-lost');
@@ -135,13 +159,19 @@ describe('operations of clients', () => {
       expect(x).toBeGreaterThanOrEqual(OPERATIONS.labels);
       expect(x + width).toBeLessThanOrEqual(400);
     }
-    const svg = renderToStaticMarkup(<OperationsDrawing scene={scene} clientOf={(name) => name} titleOf={({ text }) => text} />);
+    const svg = renderToStaticMarkup(
+      <OperationsDrawing scene={scene} clientOf={(name) => name} titleOf={({ text }) => text} />,
+    );
     expect(svg).toContain('operation-unknown');
     expect(svg).not.toMatch(/NaN|undefined/);
   });
 
   it('of one client that overlap lie in rows of their own', () => {
-    const scene = operationsScene([operation('a', 2, 0, 100), operation('a', 3, 50, 150)], 200, 400);
+    const scene = operationsScene(
+      [operation('a', 2, 0, 100), operation('a', 3, 50, 150)],
+      200,
+      400,
+    );
     expect(new Set(scene.bars.map(({ y }) => y)).size).toBe(2);
   });
 });

@@ -24,7 +24,11 @@ export interface OperationBar {
 export interface OperationsScene {
   readonly width: number;
   readonly height: number;
-  readonly lanes: readonly { readonly client: string; readonly y: number; readonly height: number }[];
+  readonly lanes: readonly {
+    readonly client: string;
+    readonly y: number;
+    readonly height: number;
+  }[];
   readonly bars: readonly OperationBar[];
   readonly from: number;
   readonly to: number;
@@ -35,8 +39,15 @@ const isWrite = ({ kind }: ClientOperation): boolean => kind !== 'get';
 /** Ordered by revision: what wrote a revision comes before what read it. */
 function inOrder(operations: readonly ClientOperation[]): readonly ClientOperation[] {
   return operations
-    .filter(({ outcome, revision, serializable }) => outcome === 'ok' && revision > 0 && !serializable)
-    .sort((a, b) => a.revision - b.revision || Number(isWrite(b)) - Number(isWrite(a)) || a.invokedAt - b.invokedAt);
+    .filter(
+      ({ outcome, revision, serializable }) => outcome === 'ok' && revision > 0 && !serializable,
+    )
+    .sort(
+      (a, b) =>
+        a.revision - b.revision ||
+        Number(isWrite(b)) - Number(isWrite(a)) ||
+        a.invokedAt - b.invokedAt,
+    );
 }
 
 /**
@@ -52,11 +63,15 @@ export function linearizationPoints(
   for (const { invokedAt } of order) earliest.push((least = Math.max(least, invokedAt)));
   const latest: number[] = order.map(() => 0);
   let most = Infinity;
-  for (let i = order.length - 1; i >= 0; i--) latest[i] = most = Math.min(most, order[i]?.returnedAt ?? Infinity);
+  for (let i = order.length - 1; i >= 0; i--)
+    latest[i] = most = Math.min(most, order[i]?.returnedAt ?? Infinity);
   return new Map(
     order.map((operation, i) => {
       const [a, b] = [earliest[i] ?? 0, latest[i] ?? 0];
-      return [operation, { at: a <= b ? (a + Math.min(b, operation.returnedAt ?? b)) / 2 : a, impossible: a > b }] as const;
+      return [
+        operation,
+        { at: a <= b ? (a + Math.min(b, operation.returnedAt ?? b)) / 2 : a, impossible: a > b },
+      ] as const;
     }),
   );
 }
@@ -70,10 +85,15 @@ function rowFor(ends: number[], operation: ClientOperation): number {
 }
 
 /** @param to virtual µs at the right edge; @param width in px */
-export function operationsScene(operations: readonly ClientOperation[], to: number, width: number): OperationsScene {
+export function operationsScene(
+  operations: readonly ClientOperation[],
+  to: number,
+  width: number,
+): OperationsScene {
   const from = Math.min(to - 1, ...operations.map(({ invokedAt }) => invokedAt));
   const room = Math.max(60, width - OPERATIONS.labels - 6);
-  const x = (at: number): number => OPERATIONS.labels + ((Math.min(at, to) - from) / (to - from)) * room;
+  const x = (at: number): number =>
+    OPERATIONS.labels + ((Math.min(at, to) - from) / (to - from)) * room;
   const points = linearizationPoints(operations);
   const lanes: { client: string; y: number; height: number }[] = [];
   const bars: OperationBar[] = [];

@@ -70,6 +70,9 @@ export function requestLifeScene(life: RequestLife, now: number, width: number):
     };
   });
   const step = stepOf(span);
-  const ticks = Array.from({ length: Math.floor(span / step) + 1 }, (_, n) => ({ x: x(life.at + n * step), micros: n * step }));
+  const ticks = Array.from({ length: Math.floor(span / step) + 1 }, (_, n) => ({
+    x: x(life.at + n * step),
+    micros: n * step,
+  }));
   return { width, height: LIFE.axis + rows.length * LIFE.row + 4, rows, ticks };
 }

@@ -21,7 +21,13 @@ const useDecisionPointMessages = (): typeof englishDecided =>
   useAppState((state) => state.language) === 'zh' ? chineseDecided : englishDecided;
 
 /** @param at when it came to this, about (virtual µs) */
-export function AskDecided({ asked, at }: { readonly asked: AskedOutcome; readonly at: number }): JSX.Element {
+export function AskDecided({
+  asked,
+  at,
+}: {
+  readonly asked: AskedOutcome;
+  readonly at: number;
+}): JSX.Element {
   const words = useDecisionPointMessages();
   const { askDecided } = useActions();
   return (
@@ -38,7 +44,10 @@ function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
   const { seek } = useActions();
   const feed = useAppState((state) => state.feed);
   const { before, at, from, to, commands } = step;
-  const facts = commands.length > 0 ? [] : worthReading(feed.filter((item) => item.at > before && item.at <= at));
+  const facts =
+    commands.length > 0
+      ? []
+      : worthReading(feed.filter((item) => item.at > before && item.at <= at));
   return (
     <li>
       <p>
@@ -123,7 +132,11 @@ function Found({ answer }: { readonly answer: Decided }): JSX.Element {
  * The answer, as long as somebody asks.
  * @param isOfLesson a lesson that sends the learner to ask has it beside its text, and no other panel
  */
-export function DecidedPanel({ isOfLesson = false }: { readonly isOfLesson?: boolean }): JSX.Element | undefined {
+export function DecidedPanel({
+  isOfLesson = false,
+}: {
+  readonly isOfLesson?: boolean;
+}): JSX.Element | undefined {
   const words = useDecisionPointMessages();
   const { property } = useInspectMessages().safety;
   const { leaveDecided } = useActions();
@@ -143,7 +156,13 @@ export function DecidedPanel({ isOfLesson = false }: { readonly isOfLesson?: boo
       <header>
         <h2>{words.outcome(asked, (name) => property(name).name)}</h2>
         {answer !== undefined && (
-          <button type="button" className="icon-button" aria-label={words.close} title={words.close} onClick={leaveDecided}>
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={words.close}
+            title={words.close}
+            onClick={leaveDecided}
+          >
             ×
           </button>
         )}

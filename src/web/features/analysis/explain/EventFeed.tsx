@@ -14,7 +14,13 @@ import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
 import { useLater } from '#web/shared/hooks/use-later.ts';
-import { FEED_GROUPS, filterFeed, isFiltering, NO_FILTER, type FeedFilter } from '#web/features/analysis/explain/feed-filter.ts';
+import {
+  FEED_GROUPS,
+  filterFeed,
+  isFiltering,
+  NO_FILTER,
+  type FeedFilter,
+} from '#web/features/analysis/explain/feed-filter.ts';
 import { worthReading } from '#web/features/analysis/explain/worth-reading.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -34,13 +40,18 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
   const { select } = useActions();
   const { actor, text, rule } = words.fact(item);
   const name = clientName(actor, words);
-  const selection: Selection | undefined = item.id === 0 ? undefined : { type: 'event', id: item.id, at: item.at };
+  const selection: Selection | undefined =
+    item.id === 0 ? undefined : { type: 'event', id: item.id, at: item.at };
   const pointing = usePointing(selection);
   const related = mark === 'cause' || mark === 'effect' ? words.events[mark] : undefined;
   const body = (
     <>
       <span className="event-time">{formatTime(item.at)}</span>
-      {item.term === undefined || item.term === 0 ? <span /> : <span className={`chip ${termClass(item.term)}`}>{item.term}</span>}
+      {item.term === undefined || item.term === 0 ? (
+        <span />
+      ) : (
+        <span className={`chip ${termClass(item.term)}`}>{item.term}</span>
+      )}
       <span className="event-text">
         <strong>{name}</strong>
         {words.space(name, text)}
@@ -57,7 +68,9 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
     </>
   );
   return (
-    <li className={`event-item event-${item.fact.type}${mark === undefined ? '' : ` event-is-${mark}`}`}>
+    <li
+      className={`event-item event-${item.fact.type}${mark === undefined ? '' : ` event-is-${mark}`}`}
+    >
       {selection === undefined ? (
         <div className="event">{body}</div>
       ) : (
@@ -102,7 +115,10 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
         aria-label={words.panels.member}
         value={filter.member ?? ''}
         onChange={(event) => {
-          onFilter({ ...filter, member: event.target.value === '' ? undefined : event.target.value });
+          onFilter({
+            ...filter,
+            member: event.target.value === '' ? undefined : event.target.value,
+          });
         }}
       >
         <option value="">{words.events.everyone}</option>
@@ -143,9 +159,19 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
 /** How each event stands to what is pointed at or selected. */
 function useMarks(): (id: number) => Mark {
   const related = useAppState((state) => state.related);
-  const selected = useAppState((state) => (state.selected?.type === 'event' ? state.selected.id : undefined));
+  const selected = useAppState((state) =>
+    state.selected?.type === 'event' ? state.selected.id : undefined,
+  );
   return (id) =>
-    id === 0 ? undefined : id === selected ? 'selected' : related.causes.has(id) ? 'cause' : related.effects.has(id) ? 'effect' : undefined;
+    id === 0
+      ? undefined
+      : id === selected
+        ? 'selected'
+        : related.causes.has(id)
+          ? 'cause'
+          : related.effects.has(id)
+            ? 'effect'
+            : undefined;
 }
 
 export function EventFeed(): JSX.Element {
@@ -156,7 +182,10 @@ export function EventFeed(): JSX.Element {
   const markOf = useMarks();
   const list = useRef<HTMLOListElement>(null);
   const [heldAt, setHeldAt] = useState<number>();
-  const wanted = useMemo(() => filterFeed(all ? feed : worthReading(feed), filter, words), [all, feed, filter, words]);
+  const wanted = useMemo(
+    () => filterFeed(all ? feed : worthReading(feed), filter, words),
+    [all, feed, filter, words],
+  );
   const upTo = heldAt === undefined ? wanted : wanted.filter((item) => item.seq <= heldAt);
   const newer = wanted.length - upTo.length;
   const shown = upTo.slice(-SHOWN_MAX).toReversed();
@@ -175,7 +204,9 @@ export function EventFeed(): JSX.Element {
           ↑ {words.events.newer(newer)}
         </button>
       )}
-      {shown.length === 0 && <p className="empty">{isFiltering(filter) ? words.events.noMatch : words.events.empty}</p>}
+      {shown.length === 0 && (
+        <p className="empty">{isFiltering(filter) ? words.events.noMatch : words.events.empty}</p>
+      )}
       <ol
         ref={list}
         className="event-list"

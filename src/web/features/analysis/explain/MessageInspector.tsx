@@ -11,7 +11,9 @@ export function MessageInspector(): JSX.Element | undefined {
   const { say } = useActions();
   const message = useAppState((state) => {
     const { selected } = state;
-    return selected?.type === 'message' ? state.frame?.messages.find(({ id }) => id === selected.id) : undefined;
+    return selected?.type === 'message'
+      ? state.frame?.messages.find(({ id }) => id === selected.id)
+      : undefined;
   });
   if (message === undefined) return undefined;
   const faults = messageFaults(message, all);
@@ -29,7 +31,13 @@ export function MessageInspector(): JSX.Element | undefined {
       {faults.length > 0 && (
         <div className="member-actions" role="group" aria-label={words.actions}>
           {faults.map(({ id, text, line }) => (
-            <button key={id} type="button" className="button" title={line} onClick={() => say(line)}>
+            <button
+              key={id}
+              type="button"
+              className="button"
+              title={line}
+              onClick={() => say(line)}
+            >
               {text}
             </button>
           ))}

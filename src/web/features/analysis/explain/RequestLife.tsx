@@ -21,24 +21,40 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
   const now = useAppState((state) => state.frame?.now ?? 0);
   const lasting = life.stages.some((stage) => stage.to === undefined);
   const until = lasting ? now : 0;
-  const scene = useMemo(() => requestLifeScene(life, until, Math.max(280, size.width)), [life, until, size.width]);
-  const selected = useAppState((state) => (state.selected?.type === 'event' ? state.selected.id : undefined));
+  const scene = useMemo(
+    () => requestLifeScene(life, until, Math.max(280, size.width)),
+    [life, until, size.width],
+  );
+  const selected = useAppState((state) =>
+    state.selected?.type === 'event' ? state.selected.id : undefined,
+  );
   const related = useAppState((state) => (state.pointed === undefined ? undefined : state.related));
   const body = useRef<HTMLTableSectionElement>(null);
   const [active, setActive] = useState(0);
   const [focused, setFocused] = useState<number>();
   const at = Math.min(active, life.stages.length - 1);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const moves: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: life.stages.length - 1 };
+    const moves: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      Home: 0,
+      End: life.stages.length - 1,
+    };
     const to = moves[event.key];
     if (to === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    body.current?.querySelectorAll('button')[Math.max(0, Math.min(life.stages.length - 1, to))]?.focus();
+    body.current
+      ?.querySelectorAll('button')
+      [Math.max(0, Math.min(life.stages.length - 1, to))]?.focus();
   };
   const markOf = (stage: LifeStage): 'selected' | 'cause' | 'effect' | 'none' => {
     if (stage.event === selected) return 'selected';
-    return related?.causes.has(stage.event) === true ? 'cause' : related?.effects.has(stage.event) === true ? 'effect' : 'none';
+    return related?.causes.has(stage.event) === true
+      ? 'cause'
+      : related?.effects.has(stage.event) === true
+        ? 'effect'
+        : 'none';
   };
   const choose = (stage: LifeStage): void => {
     select({ type: 'event', id: stage.event, at: stage.from });
@@ -50,7 +66,13 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
         {life.client} · {words.outcome(life.outcome, life.micros)}
         {life.error !== '' && ` · ${life.error}`}
       </p>
-      <RequestLifeDrawing scene={scene} nameOf={words.stage} markOf={markOf} focused={focused} onChoose={choose} />
+      <RequestLifeDrawing
+        scene={scene}
+        nameOf={words.stage}
+        markOf={markOf}
+        focused={focused}
+        onChoose={choose}
+      />
       <p className="quiet life-legend">{words.decisive}</p>
       <div className="visually-hidden">
         <table>
@@ -79,7 +101,13 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
                   </button>
                 </th>
                 <td>{words.stageTime(stage.from, stage.to)}</td>
-                <td>{stage.lost ? words.lost : stage.to === undefined ? '…' : durationText(stage.to - stage.from)}</td>
+                <td>
+                  {stage.lost
+                    ? words.lost
+                    : stage.to === undefined
+                      ? '…'
+                      : durationText(stage.to - stage.from)}
+                </td>
               </tr>
             ))}
           </tbody>
@@ -97,7 +125,11 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
 function useWholeLife(id: number | undefined, life: Life | undefined): Life | undefined {
   const looking = useAppState((state) => state.frame?.looking ?? false);
   const [whole, setWhole] = useState<Life>();
-  if (life !== undefined && life !== whole && (!looking || whole?.id !== life.id || life.stages.length > whole.stages.length))
+  if (
+    life !== undefined &&
+    life !== whole &&
+    (!looking || whole?.id !== life.id || life.stages.length > whole.stages.length)
+  )
     setWhole(life);
   return looking && id !== undefined && whole?.id === id ? whole : life;
 }
@@ -109,11 +141,14 @@ function useWholeLife(id: number | undefined, life: Life | undefined): Life | un
 export function RequestLife(): JSX.Element {
   const words = useInspectMessages().life;
   const { explainer, select } = useActions();
-  const chosen = useAppState((state) => (state.selected?.type === 'request' ? state.selected.id : undefined));
+  const chosen = useAppState((state) =>
+    state.selected?.type === 'request' ? state.selected.id : undefined,
+  );
   const generation = useAppState((state) => state.frame?.run.generation ?? 0);
   const [kept, setKept] = useState<{ readonly id: number; readonly generation: number }>();
   const [opened, setOpened] = useState(false);
-  if (chosen !== undefined && (kept?.id !== chosen || kept.generation !== generation)) setKept({ id: chosen, generation });
+  if (chosen !== undefined && (kept?.id !== chosen || kept.generation !== generation))
+    setKept({ id: chosen, generation });
   const shown = opened || chosen !== undefined;
   const id = chosen ?? (opened && kept?.generation === generation ? kept.id : undefined);
   const requests = useAnswer(shown ? 'requests' : undefined, () => explainer.requests());

@@ -20,7 +20,9 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 /** What choosing a reason selects. */
 function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
   if (event === 0 || at === undefined) return undefined;
-  return fact.type === 'message' ? { type: 'message', id: event } : { type: 'event', id: event, at };
+  return fact.type === 'message'
+    ? { type: 'message', id: event }
+    : { type: 'event', id: event, at };
 }
 
 function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
@@ -46,7 +48,9 @@ function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const why = useExplainMessages();
   return (
     <>
-      {reason.of !== undefined && <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>}
+      {reason.of !== undefined && (
+        <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>
+      )}
       <ReasonText reason={reason} />
     </>
   );
@@ -87,7 +91,8 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
 function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
   const why = useExplainMessages();
   if (answer.question.type === 'forgotten') return <p className="empty">{why.forgotten}</p>;
-  if (answer.reasons.length === 0 && answer.chain.length === 0) return <p className="empty">{why.noReasons}</p>;
+  if (answer.reasons.length === 0 && answer.chain.length === 0)
+    return <p className="empty">{why.noReasons}</p>;
   return (
     <>
       {answer.reasons.length > 0 && (
@@ -105,7 +110,9 @@ function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
           <ol>
             {answer.chain.map((reason, place) => (
               <li key={place}>
-                <span className="event-time">{reason.at === undefined ? '' : formatTime(reason.at)}</span>
+                <span className="event-time">
+                  {reason.at === undefined ? '' : formatTime(reason.at)}
+                </span>
                 <Reason reason={reason} />
               </li>
             ))}
@@ -116,7 +123,8 @@ function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
   );
 }
 
-const keyOf = (selection: Selection | undefined): string => (selection === undefined ? '' : JSON.stringify(selection));
+const keyOf = (selection: Selection | undefined): string =>
+  selection === undefined ? '' : JSON.stringify(selection);
 
 export function WhyAnswer(): JSX.Element {
   const why = useExplainMessages();
@@ -148,13 +156,21 @@ export function WhyAnswer(): JSX.Element {
               </button>
             )}
             {selected !== undefined && (
-              <button type="button" className="icon-button" aria-label={why.letGo} title={`${why.letGo} (Esc)`} onClick={letGo}>
+              <button
+                type="button"
+                className="icon-button"
+                aria-label={why.letGo}
+                title={`${why.letGo} (Esc)`}
+                onClick={letGo}
+              >
                 ×
               </button>
             )}
           </header>
           <Reasons answer={answer} />
-          {asked !== undefined && !isAsked && <AskDecided asked={asked} at={outcomeAt(answer, now)} />}
+          {asked !== undefined && !isAsked && (
+            <AskDecided asked={asked} at={outcomeAt(answer, now)} />
+          )}
           {selected === undefined && <p className="quiet why-hint">{why.nothingSelected}</p>}
         </>
       )}

@@ -3,23 +3,46 @@ import { describe, expect, it } from 'vitest';
 import { askedOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 
-const TERM: TimelineItem = { type: 'term', term: 3, from: 10, leader: 'etcd-2', leaderFrom: 12, leaderTo: undefined };
+const TERM: TimelineItem = {
+  type: 'term',
+  term: 3,
+  from: 10,
+  leader: 'etcd-2',
+  leaderFrom: 12,
+  leaderTo: undefined,
+};
 
 describe('what one can ask about when it was decided', () => {
   it('who leads a term, whichever way it is asked', () => {
     const led = { type: 'leader', member: 'etcd-2', term: 3 };
-    const member = { type: 'member', member: 'etcd-2', state: 'leader', term: 3, lead: undefined } as const;
-    expect(askedOutcome({ question: { type: 'leads', leader: 'etcd-2', term: 3 } }, undefined, [])).toEqual(led);
+    const member = {
+      type: 'member',
+      member: 'etcd-2',
+      state: 'leader',
+      term: 3,
+      lead: undefined,
+    } as const;
+    expect(
+      askedOutcome({ question: { type: 'leads', leader: 'etcd-2', term: 3 } }, undefined, []),
+    ).toEqual(led);
     expect(askedOutcome({ question: member }, undefined, [])).toEqual(led);
     expect(askedOutcome({ question: { type: 'term', term: 3 } }, undefined, [TERM])).toEqual(led);
-    expect(askedOutcome({ question: { type: 'term', term: 4 } }, undefined, [TERM])).toBeUndefined();
-    expect(askedOutcome({ question: { ...member, state: 'follower' } }, undefined, [])).toBeUndefined();
+    expect(
+      askedOutcome({ question: { type: 'term', term: 4 } }, undefined, [TERM]),
+    ).toBeUndefined();
+    expect(
+      askedOutcome({ question: { ...member, state: 'follower' } }, undefined, []),
+    ).toBeUndefined();
   });
 
   it('an entry whose fate is known', () => {
     const selected = { type: 'entry', member: 'etcd-1', index: 9, term: 2 } as const;
     const ofState = (state: 'committed' | 'uncommitted' | 'gone') =>
-      askedOutcome({ question: { type: 'entry', member: 'etcd-1', index: 9, state } }, selected, []);
+      askedOutcome(
+        { question: { type: 'entry', member: 'etcd-1', index: 9, state } },
+        selected,
+        [],
+      );
     expect(ofState('committed')).toEqual({ type: 'entry', index: 9, term: 2, fate: 'kept' });
     expect(ofState('gone')).toEqual({ type: 'entry', index: 9, term: 2, fate: 'lost' });
     expect(ofState('uncommitted')).toBeUndefined();
@@ -27,14 +50,19 @@ describe('what one can ask about when it was decided', () => {
 
   it('a request that came to nothing', () => {
     const ofState = (state: 'failed' | 'given-up' | 'done') =>
-      askedOutcome({ question: { type: 'request', label: 'put a', member: undefined, state } }, { type: 'request', id: 7 }, []);
+      askedOutcome(
+        { question: { type: 'request', label: 'put a', member: undefined, state } },
+        { type: 'request', id: 7 },
+        [],
+      );
     expect(ofState('failed')).toEqual({ type: 'request', id: 7, label: 'put a' });
     expect(ofState('given-up')).toBeDefined();
     expect(ofState('done')).toBeUndefined();
   });
 
   it('came about with the newest thing that the answer speaks of', () => {
-    const reason = (at: number | undefined) => ({ fact: { type: 'streams' }, event: 0, at, of: undefined }) as const;
+    const reason = (at: number | undefined) =>
+      ({ fact: { type: 'streams' }, event: 0, at, of: undefined }) as const;
     const question = { type: 'booting' } as const;
     expect(outcomeAt({ question, reasons: [reason(5)], chain: [reason(2)] }, 9)).toBe(5);
     expect(outcomeAt({ question, reasons: [reason(undefined)], chain: [] }, 9)).toBe(9);

@@ -17,16 +17,33 @@ export function askedOutcome(
     case 'leads':
       return { type: 'leader', member: question.leader, term: question.term };
     case 'member':
-      return question.state === 'leader' ? { type: 'leader', member: question.member, term: question.term } : undefined;
+      return question.state === 'leader'
+        ? { type: 'leader', member: question.member, term: question.term }
+        : undefined;
     case 'term': {
       const led = tape.find((item) => item.type === 'term' && item.term === question.term);
-      return led?.type === 'term' && led.leader !== undefined ? { type: 'leader', member: led.leader, term: led.term } : undefined;
+      return led?.type === 'term' && led.leader !== undefined
+        ? { type: 'leader', member: led.leader, term: led.term }
+        : undefined;
     }
     case 'entry':
-      if (selected?.type !== 'entry' || (question.state !== 'committed' && question.state !== 'gone')) return undefined;
-      return { type: 'entry', index: selected.index, term: selected.term, fate: question.state === 'gone' ? 'lost' : 'kept' };
+      if (
+        selected?.type !== 'entry' ||
+        (question.state !== 'committed' && question.state !== 'gone')
+      )
+        return undefined;
+      return {
+        type: 'entry',
+        index: selected.index,
+        term: selected.term,
+        fate: question.state === 'gone' ? 'lost' : 'kept',
+      };
     case 'request':
-      if (selected?.type !== 'request' || (question.state !== 'failed' && question.state !== 'given-up')) return undefined;
+      if (
+        selected?.type !== 'request' ||
+        (question.state !== 'failed' && question.state !== 'given-up')
+      )
+        return undefined;
       return { type: 'request', id: selected.id, label: question.label };
     default:
       return undefined;

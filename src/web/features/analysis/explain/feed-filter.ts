@@ -50,7 +50,11 @@ export const isFiltering = ({ member, group, text }: FeedFilter): boolean =>
   member !== undefined || group !== undefined || text.trim() !== '';
 
 /** The events that a filter lets through, in their order. */
-export function filterFeed(feed: readonly FeedItem[], { member, group, text }: FeedFilter, words: LocaleMessages): readonly FeedItem[] {
+export function filterFeed(
+  feed: readonly FeedItem[],
+  { member, group, text }: FeedFilter,
+  words: LocaleMessages,
+): readonly FeedItem[] {
   const wanted = text
     .toLowerCase()
     .split(/\s+/)

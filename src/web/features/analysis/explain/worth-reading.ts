@@ -25,7 +25,8 @@ function isQuiet(item: FeedItem): boolean {
 /** A member that asks for pre-votes in vain does so again and again: the first time is worth a sentence. */
 function isRepeated(item: FeedItem, before: FeedItem | undefined): boolean {
   return (
-    before?.fact.type === 'became-pre-candidate' && (item.fact.type === 'election-timeout' || item.fact.type === 'became-pre-candidate')
+    before?.fact.type === 'became-pre-candidate' &&
+    (item.fact.type === 'election-timeout' || item.fact.type === 'became-pre-candidate')
   );
 }
 

@@ -30,7 +30,10 @@ function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps)
   }, [isOpen]);
   const { at, from, isSuggested, lines } = event;
   // A day in front where the logs have several.
-  const time = timeText(at).slice(timeText(incident.from).slice(0, 10) === timeText(incident.to).slice(0, 10) ? 11 : 5, 23);
+  const time = timeText(at).slice(
+    timeText(incident.from).slice(0, 10) === timeText(incident.to).slice(0, 10) ? 11 : 5,
+    23,
+  );
   return (
     <li className={isSuggested ? 'incident-event incident-event-doubt' : 'incident-event'}>
       <details ref={ref} open={isOpen}>
@@ -45,7 +48,9 @@ function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps)
             {isSuggested && <em>{words.page.suggested}</em>} {words.event(event)}
             {from === -Infinity && <small> ({words.page.earlier})</small>}
           </span>
-          <small className="incident-count">{lines.length === 0 ? words.page.noLines : words.page.lines(lines.length)}</small>
+          <small className="incident-count">
+            {lines.length === 0 ? words.page.noLines : words.page.lines(lines.length)}
+          </small>
         </summary>
         {isOpen && <QuotedLines lines={lines} incident={incident} quotes={quotes} />}
       </details>

@@ -33,7 +33,10 @@ interface ExplanationProps {
   readonly words: typeof englishIncident;
 }
 
-function Proof({ words, ...quoted }: ExplanationProps & { readonly lines: readonly LineRef[] }): JSX.Element {
+function Proof({
+  words,
+  ...quoted
+}: ExplanationProps & { readonly lines: readonly LineRef[] }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -44,9 +47,12 @@ function Proof({ words, ...quoted }: ExplanationProps & { readonly lines: readon
 }
 
 export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.Element {
-  const toldAt = (event: IncidentEvent): string => `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
+  const toldAt = (event: IncidentEvent): string =>
+    `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
   const doubts = [
-    ...incident.events.filter(({ isSuggested }) => isSuggested).map((event) => words.page.onlySuggested(toldAt(event))),
+    ...incident.events
+      .filter(({ isSuggested }) => isSuggested)
+      .map((event) => words.page.onlySuggested(toldAt(event))),
     ...doubtsOf(incident, words, toldAt),
   ];
   const lost = incident.elections.filter(({ outcome }) => outcome !== 'won');
@@ -73,7 +79,8 @@ export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.
         {told.map(({ at, head, why, advice, lines }) => (
           <li key={`${at} ${head}`}>
             <p>
-              <time>{timeText(at).slice(11, 23)}</time> {why === undefined ? head : <strong>{head}</strong>}
+              <time>{timeText(at).slice(11, 23)}</time>{' '}
+              {why === undefined ? head : <strong>{head}</strong>}
             </p>
             {why !== undefined && (
               <p>

@@ -41,7 +41,10 @@ interface LanesProps extends PartProps {
 
 function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
   const [ref, size] = useSize<HTMLDivElement>();
-  const scene = useMemo(() => incidentScene(incident, 8, Math.max(240, size.width), chosen), [incident, size.width, chosen]);
+  const scene = useMemo(
+    () => incidentScene(incident, 8, Math.max(240, size.width), chosen),
+    [incident, size.width, chosen],
+  );
   const titleOf = (at: number): string => {
     const event = incident.events[at];
     return event === undefined ? '' : `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
@@ -61,8 +64,12 @@ function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
           <IncidentDrawing scene={scene} words={words} titleOf={titleOf} onChoose={onChoose} />
         </div>
       </div>
-      {size.width > 0 && scene.width > size.width + 1 && <p className="quiet">{words.page.scrolls}</p>}
-      {scene.lanes.some(({ ranges }) => ranges.length > 0) && <p className="quiet">{words.page.rangeMeans}</p>}
+      {size.width > 0 && scene.width > size.width + 1 && (
+        <p className="quiet">{words.page.scrolls}</p>
+      )}
+      {scene.lanes.some(({ ranges }) => ranges.length > 0) && (
+        <p className="quiet">{words.page.rangeMeans}</p>
+      )}
     </>
   );
 }
@@ -72,14 +79,24 @@ function Play({ incident, words }: PartProps): JSX.Element {
   const [said, setSaid] = useState('');
   const play = async (): Promise<void> => {
     const first = writeScenario(incident, 1, words.notes);
-    if (first.type === 'error') return setSaid(words.page.notPlayed(words.noScenario(first.reason)));
+    if (first.type === 'error')
+      return setSaid(words.page.notPlayed(words.noScenario(first.reason)));
     setSaid(words.page.playing);
     const failure = await playFirst('incident.play', scenariosOf(incident, words));
-    setSaid(failure === undefined ? '' : words.page.notPlayed(words.noScenario({ type: 'otherwise', seeds: SEEDS, failure })));
+    setSaid(
+      failure === undefined
+        ? ''
+        : words.page.notPlayed(words.noScenario({ type: 'otherwise', seeds: SEEDS, failure })),
+    );
   };
   return (
     <>
-      <button type="button" className="button button-strong" disabled={said === words.page.playing} onClick={() => void play()}>
+      <button
+        type="button"
+        className="button button-strong"
+        disabled={said === words.page.playing}
+        onClick={() => void play()}
+      >
         {words.page.play}
       </button>
       <span className="incident-said" role="status">
@@ -89,7 +106,11 @@ function Play({ incident, words }: PartProps): JSX.Element {
   );
 }
 
-function PartChoice({ incident, words, onChoose }: PartProps & { readonly onChoose: (part: number) => void }): JSX.Element | undefined {
+function PartChoice({
+  incident,
+  words,
+  onChoose,
+}: PartProps & { readonly onChoose: (part: number) => void }): JSX.Element | undefined {
   const begins = useMemo(() => partBegins(incident), [incident]);
   if (begins.length < 2) return undefined;
   return (
@@ -104,7 +125,13 @@ function PartChoice({ incident, words, onChoose }: PartProps & { readonly onChoo
   );
 }
 
-function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['answer']>; readonly words: Words }): JSX.Element {
+function Told({
+  answer,
+  words,
+}: {
+  readonly answer: NonNullable<IncidentState['answer']>;
+  readonly words: Words;
+}): JSX.Element {
   const page = useMessages();
   const { incident: whole, quotes, passedOver } = answer;
   const [part, setPart] = useState(0);
@@ -116,7 +143,9 @@ function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['a
   const isDoubted = incident.events.some(({ isSuggested }) => isSuggested);
   return (
     <>
-      <p className="quiet">{words.page.span(timeText(incident.from).slice(0, 10), incident.lanes.length)}</p>
+      <p className="quiet">
+        {words.page.span(timeText(incident.from).slice(0, 10), incident.lanes.length)}
+      </p>
       <PartChoice
         incident={whole}
         words={words}
@@ -130,7 +159,12 @@ function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['a
       {passedOver.length > 0 && <p className="quiet">{words.page.passedOver(passedOver)}</p>}
       <div className="share-row">
         <Play key={part} incident={played} words={words} />
-        <button type="button" className="button" aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>
+        <button
+          type="button"
+          className="button"
+          aria-expanded={isExplained}
+          onClick={() => setExplained(!isExplained)}
+        >
           {words.page.explain}
         </button>
         <button type="button" className="button" onClick={() => input.current?.click()}>
@@ -139,13 +173,20 @@ function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['a
         <FileInput input={input} label={page.share.openFile} />
       </div>
       {isExplained && <Explanation incident={incident} quotes={quotes} words={words} />}
-      <EventList incident={incident} quotes={quotes} words={words} chosen={chosen} onChoose={setChosen} />
+      <EventList
+        incident={incident}
+        quotes={quotes}
+        words={words}
+        chosen={chosen}
+        onChoose={setChosen}
+      />
     </>
   );
 }
 
 export function IncidentDialog({ incident }: { readonly incident: IncidentState }): JSX.Element {
-  const words = useAppState(({ language }) => language) === 'zh' ? chineseIncident : englishIncident;
+  const words =
+    useAppState(({ language }) => language) === 'zh' ? chineseIncident : englishIncident;
   const { show } = useActions();
   const { files, part, answer } = incident;
   return (

@@ -7,7 +7,12 @@ import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
 import { englishPossible } from '#web/i18n/en/learning/possible.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { withCommitted, withoutEntry, withTerm, type Cell } from '#web/features/analysis/reachability/edit-drawing.ts';
+import {
+  withCommitted,
+  withoutEntry,
+  withTerm,
+  type Cell,
+} from '#web/features/analysis/reachability/edit-drawing.ts';
 import { StateAnswer } from '#web/features/analysis/reachability/StateAnswer.tsx';
 import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
 import '#web/shared/styles/share.css';
@@ -24,18 +29,39 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
   const { draw } = useActions();
   const member = drawing[chosen?.member ?? 0];
   const term = member?.log?.[chosen?.entry ?? 0];
-  if (chosen === undefined || member === undefined || term === undefined) return <p className="quiet state-tools">{words.noneChosen}</p>;
-  const tool = (text: string, label: string, next: StateSketch, isPressed?: boolean): JSX.Element => (
-    <button type="button" className="button" aria-label={label} aria-pressed={isPressed} onClick={() => draw(next)}>
+  if (chosen === undefined || member === undefined || term === undefined)
+    return <p className="quiet state-tools">{words.noneChosen}</p>;
+  const tool = (
+    text: string,
+    label: string,
+    next: StateSketch,
+    isPressed?: boolean,
+  ): JSX.Element => (
+    <button
+      type="button"
+      className="button"
+      aria-label={label}
+      aria-pressed={isPressed}
+      onClick={() => draw(next)}
+    >
       {text}
     </button>
   );
   return (
-    <div className="share-row state-tools" role="group" aria-label={words.chosen(member.name, chosen.entry + 1)}>
+    <div
+      className="share-row state-tools"
+      role="group"
+      aria-label={words.chosen(member.name, chosen.entry + 1)}
+    >
       <span>{words.chosen(member.name, chosen.entry + 1)}</span>
       {tool('−', words.lower, withTerm(drawing, chosen, Math.max(1, term - 1)))}
       {tool('+', words.higher, withTerm(drawing, chosen, term + 1))}
-      {tool(words.commit, words.commit, withCommitted(drawing, chosen), member.committed === chosen.entry + 1)}
+      {tool(
+        words.commit,
+        words.commit,
+        withCommitted(drawing, chosen),
+        member.committed === chosen.entry + 1,
+      )}
       {tool(words.hole, words.hole, withTerm(drawing, chosen, HOLE), term === HOLE)}
       {tool(words.remove, words.remove, withoutEntry(drawing, chosen))}
     </div>
@@ -43,16 +69,24 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
 }
 
 export function PossibleDialog(): JSX.Element {
-  const words = useAppState(({ language }) => language) === 'zh' ? chinesePossible : englishPossible;
+  const words =
+    useAppState(({ language }) => language) === 'zh' ? chinesePossible : englishPossible;
   const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, askPossible } = useActions();
   const [chosen, setChosen] = useState<Cell>();
   const refusal = typeof answer === 'object' && answer.type === 'impossible' ? answer : undefined;
   const places = refusal === undefined ? [] : [refusal.breach, refusal.breach.other];
   const broken = places.flatMap((place) =>
-    place === undefined ? [] : [{ name: refusal?.part[place.member]?.name ?? '', entry: place.entry }],
+    place === undefined
+      ? []
+      : [{ name: refusal?.part[place.member]?.name ?? '', entry: place.entry }],
   );
-  const taken = about === 'too-much' ? words.tooMuch : about === undefined ? '' : words.fromCluster(about.leftOut, about.lower);
+  const taken =
+    about === 'too-much'
+      ? words.tooMuch
+      : about === undefined
+        ? ''
+        : words.fromCluster(about.leftOut, about.lower);
   return (
     <Dialog title={words.title}>
       <p className="quiet">{words.about}</p>
@@ -77,11 +111,23 @@ export function PossibleDialog(): JSX.Element {
         </select>
       </div>
       {taken !== '' && <p className="quiet">{taken}</p>}
-      <StateGrid drawing={drawing} words={words} broken={broken} chosen={chosen} onChoose={setChosen} onChange={draw} />
+      <StateGrid
+        drawing={drawing}
+        words={words}
+        broken={broken}
+        chosen={chosen}
+        onChoose={setChosen}
+        onChange={draw}
+      />
       <EntryTools drawing={drawing} chosen={chosen} words={words} />
       <p className="quiet state-keys">{words.keys}</p>
       <div className="share-row">
-        <button type="button" className="button button-strong" disabled={answer === 'asked'} onClick={askPossible}>
+        <button
+          type="button"
+          className="button button-strong"
+          disabled={answer === 'asked'}
+          onClick={askPossible}
+        >
           {words.ask}
         </button>
         {answer === 'asked' && (

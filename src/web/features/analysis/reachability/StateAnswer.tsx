@@ -14,12 +14,23 @@ type Words = typeof englishPossible;
 type Possible = Extract<Answer, { readonly type: 'possible' }>;
 type Impossible = Extract<Answer, { readonly type: 'impossible' }>;
 
-function Led({ led, names, words }: { readonly led: LedRun; readonly names: readonly string[]; readonly words: Words }): JSX.Element {
-  const nameOf = (members: readonly number[]): readonly string[] => members.map((member) => names[member] ?? '');
+function Led({
+  led,
+  names,
+  words,
+}: {
+  readonly led: LedRun;
+  readonly names: readonly string[];
+  readonly words: Words;
+}): JSX.Element {
+  const nameOf = (members: readonly number[]): readonly string[] =>
+    members.map((member) => names[member] ?? '');
   const { term, leader, voters, before, log, reaches } = led;
   return (
     <li>
-      <strong>{words.elected(term, names[leader] ?? '', nameOf(voters.toSorted((a, b) => a - b)))}</strong>{' '}
+      <strong>
+        {words.elected(term, names[leader] ?? '', nameOf(voters.toSorted((a, b) => a - b)))}
+      </strong>{' '}
       {words.writes(before + 1, log.length)}{' '}
       {reaches
         .filter(({ members }) => members.length > 0)
@@ -54,7 +65,12 @@ function Way({ answer, words }: { readonly answer: Possible; readonly words: Wor
         {dead.length > 0 && <li>{words.die(dead)}</li>}
       </ol>
       <div className="share-row">
-        <button type="button" className="button button-strong" disabled={said === words.playing} onClick={() => void play()}>
+        <button
+          type="button"
+          className="button button-strong"
+          disabled={said === words.playing}
+          onClick={() => void play()}
+        >
           {words.play}
         </button>
         <span role="status">{said}</span>
@@ -63,7 +79,13 @@ function Way({ answer, words }: { readonly answer: Possible; readonly words: Wor
   );
 }
 
-function Refusal({ answer, words }: { readonly answer: Impossible; readonly words: Words }): JSX.Element {
+function Refusal({
+  answer,
+  words,
+}: {
+  readonly answer: Impossible;
+  readonly words: Words;
+}): JSX.Element {
   const { part, breach } = answer;
   const isBroken = (member: number, entry: number): boolean =>
     [breach, breach.other].some((place) => place?.member === member && place.entry === entry);
@@ -79,12 +101,19 @@ function Refusal({ answer, words }: { readonly answer: Impossible; readonly word
       <div className="state-grid state-part">
         {part.map((member, at) => (
           <div key={member.name} className={member.isDead ? 'state-row state-dead' : 'state-row'}>
-            <strong className={isBroken(at, 0) ? 'state-name state-broken' : 'state-name'}>{member.name}</strong>
+            <strong className={isBroken(at, 0) ? 'state-name state-broken' : 'state-name'}>
+              {member.name}
+            </strong>
             {member.leads !== undefined && <span>{words.leads(member.leads)}</span>}
             {member.term !== undefined && <span>{words.inTerm(member.term)}</span>}
             {member.isDead && <span>{words.dead}</span>}
             <span className="state-entries">
-              <Entries member={member} at={at} words={words} isBroken={(entry) => isBroken(at, entry)} />
+              <Entries
+                member={member}
+                at={at}
+                words={words}
+                isBroken={(entry) => isBroken(at, entry)}
+              />
             </span>
           </div>
         ))}
@@ -93,7 +122,13 @@ function Refusal({ answer, words }: { readonly answer: Impossible; readonly word
   );
 }
 
-export function StateAnswer({ answer, words }: { readonly answer: Answer; readonly words: Words }): JSX.Element {
+export function StateAnswer({
+  answer,
+  words,
+}: {
+  readonly answer: Answer;
+  readonly words: Words;
+}): JSX.Element {
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
     // On a phone it stands below what is seen.

@@ -1,7 +1,13 @@
 /** A drawn state as rows of entries; by keyboard, by mouse and by finger. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import { ENTRIES_MAX, HOLE, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
+import {
+  ENTRIES_MAX,
+  HOLE,
+  TERM_MAX,
+  type StateSketch,
+  type DrawnMember,
+} from '#analysis/reachability/state-sketch.ts';
 import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {
@@ -54,12 +60,21 @@ function Role({
   drawing,
   words,
   onChange,
-}: Pick<GridProps, 'drawing' | 'words' | 'onChange'> & { readonly member: DrawnMember; readonly at: number }): JSX.Element {
-  const most = Math.min(TERM_MAX, Math.max(1, ...drawing.flatMap(({ log = [], leads = 0, term = 0 }) => [leads, term, ...log])) + 1);
+}: Pick<GridProps, 'drawing' | 'words' | 'onChange'> & {
+  readonly member: DrawnMember;
+  readonly at: number;
+}): JSX.Element {
+  const most = Math.min(
+    TERM_MAX,
+    Math.max(1, ...drawing.flatMap(({ log = [], leads = 0, term = 0 }) => [leads, term, ...log])) +
+      1,
+  );
   const { leads, term, log } = member;
   const choose = (value: string): StateSketch => {
     if (value === 'any' || value === 'unknown') return withRole(drawing, at, value);
-    return value.startsWith('in ') ? withOwnTerm(drawing, at, Number(value.slice(3))) : withRole(drawing, at, Number(value));
+    return value.startsWith('in ')
+      ? withOwnTerm(drawing, at, Number(value.slice(3)))
+      : withRole(drawing, at, Number(value));
   };
   return (
     <select
@@ -131,8 +146,16 @@ export function Entries({
   );
 }
 
-export function StateGrid({ drawing, words, broken, chosen, onChoose, onChange }: GridProps): JSX.Element {
-  const isBroken = (name: string, entry: number): boolean => broken.some((one) => one.name === name && one.entry === entry);
+export function StateGrid({
+  drawing,
+  words,
+  broken,
+  chosen,
+  onChoose,
+  onChange,
+}: GridProps): JSX.Element {
+  const isBroken = (name: string, entry: number): boolean =>
+    broken.some((one) => one.name === name && one.entry === entry);
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const place = event.target instanceof HTMLElement ? event.target.dataset['cell'] : undefined;
     if (place === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -142,17 +165,26 @@ export function StateGrid({ drawing, words, broken, chosen, onChoose, onChange }
     if (step === undefined && changed === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    if (step !== undefined) cellOf(event.currentTarget, { member: member + step[0], entry: entry + step[1] })?.focus();
+    if (step !== undefined)
+      cellOf(event.currentTarget, { member: member + step[0], entry: entry + step[1] })?.focus();
     if (changed !== undefined) {
-      if ((changed[member]?.log?.length ?? 0) <= entry) cellOf(event.currentTarget, { member, entry: entry - 1 })?.focus();
+      if ((changed[member]?.log?.length ?? 0) <= entry)
+        cellOf(event.currentTarget, { member, entry: entry - 1 })?.focus();
       onChange(changed);
     }
   };
   return (
     <div className="state-grid" onKeyDown={onKeyDown}>
       {drawing.map((member, at) => (
-        <div key={member.name} className={member.isDead ? 'state-row state-dead' : 'state-row'} role="group" aria-label={member.name}>
-          <strong className={isBroken(member.name, 0) ? 'state-name state-broken' : 'state-name'}>{member.name}</strong>
+        <div
+          key={member.name}
+          className={member.isDead ? 'state-row state-dead' : 'state-row'}
+          role="group"
+          aria-label={member.name}
+        >
+          <strong className={isBroken(member.name, 0) ? 'state-name state-broken' : 'state-name'}>
+            {member.name}
+          </strong>
           <Role member={member} at={at} drawing={drawing} words={words} onChange={onChange} />
           <label className="check state-life">
             <input

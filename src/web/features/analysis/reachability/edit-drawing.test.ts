@@ -57,7 +57,8 @@ describe('a drawn state', () => {
           const cell = { member, entry: entry % Math.max(1, length) };
           if (what === 0) state = withMember(state);
           else if (what === 1) state = withEntry(state, member);
-          else if (what === 2) state = withRole(state, member, term === 0 ? 'unknown' : Math.min(20, term));
+          else if (what === 2)
+            state = withRole(state, member, term === 0 ? 'unknown' : Math.min(20, term));
           else if (what === 7) state = withOwnTerm(state, member, Math.min(20, term));
           else if (what === 8) state = withDeath(state, member, term > 12);
           else if (length === 0) continue;

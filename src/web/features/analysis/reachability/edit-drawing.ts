@@ -16,7 +16,11 @@ export interface Cell {
   readonly entry: number;
 }
 
-function change(drawing: StateSketch, member: number, by: (one: DrawnMember, log: readonly number[]) => Partial<DrawnMember>): StateSketch {
+function change(
+  drawing: StateSketch,
+  member: number,
+  by: (one: DrawnMember, log: readonly number[]) => Partial<DrawnMember>,
+): StateSketch {
   return drawing.map((one, at) => (at === member ? { ...one, ...by(one, one.log ?? []) } : one));
 }
 
@@ -30,22 +34,38 @@ function tidy(log: readonly number[], committed: number): Partial<DrawnMember> {
 }
 
 /** @param term {@link HOLE}: the entry is missing */
-export const withTerm = (drawing: StateSketch, { member, entry }: Cell, term: number): StateSketch =>
-  change(drawing, member, ({ committed }, log) => tidy(log.with(entry, term <= HOLE ? HOLE : Math.min(TERM_MAX, term)), committed));
+export const withTerm = (
+  drawing: StateSketch,
+  { member, entry }: Cell,
+  term: number,
+): StateSketch =>
+  change(drawing, member, ({ committed }, log) =>
+    tidy(log.with(entry, term <= HOLE ? HOLE : Math.min(TERM_MAX, term)), committed),
+  );
 
 export const withoutEntry = (drawing: StateSketch, { member, entry }: Cell): StateSketch =>
-  change(drawing, member, ({ committed }, log) => tidy(log.toSpliced(entry, 1), entry < committed ? committed - 1 : committed));
+  change(drawing, member, ({ committed }, log) =>
+    tidy(log.toSpliced(entry, 1), entry < committed ? committed - 1 : committed),
+  );
 
 /** Committed up to an entry; or up to the one before it, if it was so already. */
 export const withCommitted = (drawing: StateSketch, { member, entry }: Cell): StateSketch =>
-  change(drawing, member, ({ committed }, log) => tidy(log, committed === entry + 1 ? entry : entry + 1));
+  change(drawing, member, ({ committed }, log) =>
+    tidy(log, committed === entry + 1 ? entry : entry + 1),
+  );
 
 /** One more entry, of the same term as the last. */
 export const withEntry = (drawing: StateSketch, member: number): StateSketch =>
-  change(drawing, member, ({ leads }, log) => (log.length < ENTRIES_MAX ? { log: [...log, log.at(-1) ?? leads ?? 1] } : {}));
+  change(drawing, member, ({ leads }, log) =>
+    log.length < ENTRIES_MAX ? { log: [...log, log.at(-1) ?? leads ?? 1] } : {},
+  );
 
 /** @param role a term that it leads, `any`: it may lead or not, `unknown`: its log may be any */
-export const withRole = (drawing: StateSketch, member: number, role: number | 'any' | 'unknown'): StateSketch =>
+export const withRole = (
+  drawing: StateSketch,
+  member: number,
+  role: number | 'any' | 'unknown',
+): StateSketch =>
   change(drawing, member, (_one, log) =>
     role === 'unknown'
       ? { leads: undefined, term: undefined, log: undefined, committed: 0 }
@@ -63,7 +83,9 @@ export function withMember(drawing: StateSketch): StateSketch {
   const names = new Set(drawing.map(({ name }) => name));
   let number = 1;
   while (names.has(`S${number}`)) number++;
-  return drawing.length < MEMBERS_MAX ? [...drawing, { ...unknownMember(`S${number}`), log: [1] }] : drawing;
+  return drawing.length < MEMBERS_MAX
+    ? [...drawing, { ...unknownMember(`S${number}`), log: [1] }]
+    : drawing;
 }
 
 /** The last one stays. */

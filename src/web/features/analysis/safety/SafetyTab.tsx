@@ -29,7 +29,10 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
   const { name, meaning, source } = words.property(view.property);
   const { violation } = view;
   // Comparing whole stores is too expensive for the page.
-  const state = view.group === 'stores' && view.state === 'unchecked' ? words.commandLineOnly : words.states[view.state];
+  const state =
+    view.group === 'stores' && view.state === 'unchecked'
+      ? words.commandLineOnly
+      : words.states[view.state];
   return (
     <li className={`property property-${view.state}`}>
       <span className="property-mark" aria-hidden>
@@ -38,7 +41,9 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
       <div>
         <p className="property-name">
           <strong>{name}</strong>{' '}
-          <span className="quiet">{clauses([state, ...(view.state === 'holds' ? [words.times(view.checks)] : [])])}</span>
+          <span className="quiet">
+            {clauses([state, ...(view.state === 'holds' ? [words.times(view.checks)] : [])])}
+          </span>
         </p>
         <p className="property-meaning">
           {meaning} <small>{source}</small>
@@ -81,22 +86,38 @@ function History(): JSX.Element {
   const { explainer } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
   const now = useAppState((state) => state.frame?.now ?? 0);
-  const known = useAnswer('operations', () => explainer.operations({ from: Math.max(0, now - REACH), to: now }));
+  const known = useAnswer('operations', () =>
+    explainer.operations({ from: Math.max(0, now - REACH), to: now }),
+  );
   const operations = useMemo(() => known?.operations ?? [], [known]);
-  const end = Math.max(1, ...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? Math.max(invokedAt + 1, now)));
-  const scene = useMemo(() => operationsScene(operations, end, Math.max(280, size.width)), [operations, end, size.width]);
+  const end = Math.max(
+    1,
+    ...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? Math.max(invokedAt + 1, now)),
+  );
+  const scene = useMemo(
+    () => operationsScene(operations, end, Math.max(280, size.width)),
+    [operations, end, size.width],
+  );
   return (
     <section className="history" aria-label={inspect.history} ref={ref}>
       <h2>{inspect.history}</h2>
-      {known !== undefined && operations.length === 0 && <p className="empty">{inspect.noHistory(Math.max(known.since, now - REACH))}</p>}
+      {known !== undefined && operations.length === 0 && (
+        <p className="empty">{inspect.noHistory(Math.max(known.since, now - REACH))}</p>
+      )}
       {operations.length > 0 && (
         <>
           <p className="quiet">{inspect.explained}</p>
-          <OperationsDrawing scene={scene} clientOf={(client) => clientName(client, words)} titleOf={inspect.operation} />
+          <OperationsDrawing
+            scene={scene}
+            clientOf={(client) => clientName(client, words)}
+            titleOf={inspect.operation}
+          />
           <div className="visually-hidden">
             <table>
               <caption>{inspect.history}</caption>
-              <TableHead columns={[inspect.columns.client, inspect.columns.operation, inspect.columns.time]} />
+              <TableHead
+                columns={[inspect.columns.client, inspect.columns.operation, inspect.columns.time]}
+              />
               <tbody>
                 {operations.map((operation) => (
                   <tr key={`${operation.client}#${operation.call}`}>
@@ -111,7 +132,9 @@ function History(): JSX.Element {
           <p className="quiet">{inspect.historyLimit(OPERATIONS_MAX, REACH / 1_000_000)}</p>
         </>
       )}
-      {known !== undefined && known.since > 0 && <p className="quiet">{inspect.recordedSince(known.since)}</p>}
+      {known !== undefined && known.since > 0 && (
+        <p className="quiet">{inspect.recordedSince(known.since)}</p>
+      )}
     </section>
   );
 }
@@ -145,7 +168,8 @@ export function SafetyTab(): JSX.Element {
             <summary>
               {words.group(group)}{' '}
               <span className="quiet">
-                {views.filter((view) => view.state === 'holds').length}/{SAFETY_GROUPS[group].length}
+                {views.filter((view) => view.state === 'holds').length}/
+                {SAFETY_GROUPS[group].length}
               </span>
             </summary>
             <ul className="properties">

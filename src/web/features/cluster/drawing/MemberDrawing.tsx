@@ -19,7 +19,9 @@ export function timerArc(radius: number, left: number): string {
     endAngle: 2 * Math.PI * Math.min(1, Math.max(0, left)),
     padAngle: 0,
   });
-  return (path ?? '').replace(/-?(?<!\d)\d+\.\d+(?:e-?\d+)?/g, (number) => String(round(Number(number))));
+  return (path ?? '').replace(/-?(?<!\d)\d+\.\d+(?:e-?\d+)?/g, (number) =>
+    String(round(Number(number))),
+  );
 }
 
 /** What is left of a member's election timer at `now`, from 0 to 1; undefined without a timer. */
@@ -31,10 +33,21 @@ export function timerLeft(member: Pick<MemberView, 'timer'>, now: number): numbe
 
 /** A crown above the origin; hollow when nobody follows any more. */
 export function Crown({ hollow }: { readonly hollow: boolean }): JSX.Element {
-  return <path className={hollow ? 'crown crown-hollow' : 'crown'} d="M-10 0V-13L-5 -6.5L0 -15L5 -6.5L10 -13V0Z" />;
+  return (
+    <path
+      className={hollow ? 'crown crown-hollow' : 'crown'}
+      d="M-10 0V-13L-5 -6.5L0 -15L5 -6.5L10 -13V0Z"
+    />
+  );
 }
 
-function RoleRing({ member, radius }: { readonly member: MemberView; readonly radius: number }): JSX.Element | undefined {
+function RoleRing({
+  member,
+  radius,
+}: {
+  readonly member: MemberView;
+  readonly radius: number;
+}): JSX.Element | undefined {
   if (member.life === 'dead' || member.life === 'crashed') return undefined;
   if (member.role === 'leader') {
     const length = 2 * Math.PI * (radius + RING);
@@ -50,13 +63,30 @@ function RoleRing({ member, radius }: { readonly member: MemberView; readonly ra
   return <circle className="ring ring-candidate" r={radius + RING} strokeDasharray="4 5" />;
 }
 
-function Votes({ member, radius }: { readonly member: MemberView; readonly radius: number }): JSX.Element {
+function Votes({
+  member,
+  radius,
+}: {
+  readonly member: MemberView;
+  readonly radius: number;
+}): JSX.Element {
   const step = Math.min(12, (radius * 1.3) / Math.max(1, member.votes.length));
   return (
-    <g className="votes" transform={`translate(${round((-step * (member.votes.length - 1)) / 2)} ${round(radius * 0.55)})`}>
+    <g
+      className="votes"
+      transform={`translate(${round((-step * (member.votes.length - 1)) / 2)} ${round(radius * 0.55)})`}
+    >
       {member.votes.map((vote, at) => (
-        <g key={vote.name} transform={`translate(${round(at * step)} 0)`} className={`vote-${vote.vote}`}>
-          {vote.vote === 'refused' ? <path d="M-3 -3L3 3M3 -3L-3 3" /> : <circle r={round(Math.min(3.6, step / 2))} />}
+        <g
+          key={vote.name}
+          transform={`translate(${round(at * step)} 0)`}
+          className={`vote-${vote.vote}`}
+        >
+          {vote.vote === 'refused' ? (
+            <path d="M-3 -3L3 3M3 -3L-3 3" />
+          ) : (
+            <circle r={round(Math.min(3.6, step / 2))} />
+          )}
         </g>
       ))}
     </g>
@@ -80,12 +110,17 @@ export function MemberDrawing({
   const under = electing && !down ? 'votes' : large ? 'word' : 'none';
   const left = now === undefined ? undefined : timerLeft(member, now);
   return (
-    <g className={`member ${termClass(down ? 0 : member.term)} life-${member.life} role-${member.role}`}>
+    <g
+      className={`member ${termClass(down ? 0 : member.term)} life-${member.life} role-${member.role}`}
+    >
       <RoleRing member={member} radius={radius} />
       {left !== undefined && !down && <path className="timer" d={timerArc(radius, left)} />}
       <circle className="disc" r={radius} />
       {member.life === 'frozen' && <circle className="hatch" r={radius} />}
-      <text className={large ? 'term-number' : 'term-number term-number-small'} y={under === 'none' ? (large ? 8 : 6) : large ? 3 : 1}>
+      <text
+        className={large ? 'term-number' : 'term-number term-number-small'}
+        y={under === 'none' ? (large ? 8 : 6) : large ? 3 : 1}
+      >
         {member.term}
       </text>
       {under === 'word' && (
@@ -95,7 +130,10 @@ export function MemberDrawing({
       )}
       {under === 'votes' && <Votes member={member} radius={radius} />}
       {member.saving && !down && (
-        <g className="member-saving" transform={`translate(${round(radius * 0.74)} ${round(radius * 0.74)})`}>
+        <g
+          className="member-saving"
+          transform={`translate(${round(radius * 0.74)} ${round(radius * 0.74)})`}
+        >
           <rect x={-6} y={-6} width={12} height={12} rx={2} />
           <path d="M0 -3.5V1M-2.5 -1L0 1.5L2.5 -1M-3.5 3.8H3.5" />
         </g>

@@ -2,7 +2,11 @@
 
 import type { JSX } from 'react';
 import { round } from '#web/shared/drawing/point.ts';
-import type { BundleShape, MessageForm, MessageShape } from '#web/features/cluster/drawing/message-place.ts';
+import type {
+  BundleShape,
+  MessageForm,
+  MessageShape,
+} from '#web/features/cluster/drawing/message-place.ts';
 
 /** Boxes drawn beside an append at most; further entries are counted. */
 const BOXES_MAX = 3;
@@ -80,7 +84,13 @@ function Boxes({ count }: { readonly count: number }): JSX.Element {
 export type Emphasis = 'selected' | 'cause' | 'effect' | 'none';
 
 /** Many messages as one shape with their number. */
-export function BundleDrawing({ bundle, label }: { readonly bundle: BundleShape; readonly label: string }): JSX.Element {
+export function BundleDrawing({
+  bundle,
+  label,
+}: {
+  readonly bundle: BundleShape;
+  readonly label: string;
+}): JSX.Element {
   return (
     <g transform={`translate(${bundle.place.x} ${bundle.place.y})`} className="msg msg-bundle">
       <title>{label}</title>
@@ -112,8 +122,14 @@ export function MessageDrawing({
       className={`msg${lost ? ' msg-lost' : ''}${emphasis === 'none' ? '' : ` msg-${emphasis}`}`}
     >
       <circle className="msg-touch" r={14} />
-      <title>{[label, ...message.fields.map(([name, value]) => `${name}: ${value}`)].join('\n')}</title>
-      {lost ? <path className="msg-cross" d="M-5 -5L5 5M5 -5L-5 5" /> : <MessageGlyph form={form} />}
+      <title>
+        {[label, ...message.fields.map(([name, value]) => `${name}: ${value}`)].join('\n')}
+      </title>
+      {lost ? (
+        <path className="msg-cross" d="M-5 -5L5 5M5 -5L-5 5" />
+      ) : (
+        <MessageGlyph form={form} />
+      )}
       {!lost && form === 'append' && message.entries > 0 && <Boxes count={message.entries} />}
     </g>
   );

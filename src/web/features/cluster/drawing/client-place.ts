@@ -15,7 +15,11 @@ import {
   touchesDisc,
   type Box,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  RING_GAP,
+  type LabelPlace,
+  type MemberShape,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A client at the edge of the stage. */
 export interface ClientShape {
@@ -65,7 +69,11 @@ const SECOND_ROW = 22;
  * Places at the edges of a narrow and low stage, one at least: first those with room for what a client does, then those
  * with room for its name.
  */
-function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: readonly ClientView[]): readonly Point[] {
+function edgePlaces(
+  ring: RingLayout,
+  shapes: readonly MemberShape[],
+  clients: readonly ClientView[],
+): readonly Point[] {
   const [left, right, top] = [24, ring.width - CLIENT_BOX.right - 4, ring.bare ? 26 : 100];
   const [foot, middle] = [ring.height - CLIENT_BOX.bottom - 4, round((top + ring.height) / 2)];
   const all = [left, right].flatMap((x) => [top, foot, middle].map((y) => ({ x, y })));
@@ -74,14 +82,29 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: r
       ({ place: at, radius, label, member }) =>
         !overlap(box, discBox(at, radius + RING_GAP)) &&
         [0, LABEL_LINE].every(
-          (down) => !overlap(box, textBox({ ...label, y: label.y + down }, `${member.name}  `, CLUSTER_VIEW_TYPE.page.name)),
+          (down) =>
+            !overlap(
+              box,
+              textBox(
+                { ...label, y: label.y + down },
+                `${member.name}  `,
+                CLUSTER_VIEW_TYPE.page.name,
+              ),
+            ),
         ),
     );
-  const nameWidth = characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
+  const nameWidth =
+    characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
   const roomy = all.filter((place) => isFree(clientBox(place)));
-  const nameBox = (place: Point): Box => ({ ...clientBox(place), right: place.x + BESIDE + nameWidth, bottom: place.y + MARK });
+  const nameBox = (place: Point): Box => ({
+    ...clientBox(place),
+    right: place.x + BESIDE + nameWidth,
+    bottom: place.y + MARK,
+  });
   const second = [left, right].map((x) => ({ x, y: top + SECOND_ROW }));
-  const tight = [...all, ...second].filter((place) => !roomy.includes(place) && isFree(nameBox(place)));
+  const tight = [...all, ...second].filter(
+    (place) => !roomy.includes(place) && isFree(nameBox(place)),
+  );
   return roomy.length + tight.length === 0 ? all.slice(0, 1) : [...roomy, ...tight];
 }
 
@@ -89,19 +112,29 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: r
 function clientPlaces(ring: RingLayout, count: number): readonly Point[] {
   if (ring.compact)
     return Array.from({ length: count }, (_, at) => ({
-      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : ((ring.width - ROW.left) * at) / count + ROW.left),
+      x: round(
+        count < ROW_MIN
+          ? (ring.width * (at + 0.5)) / count - 20 * count
+          : ((ring.width - ROW.left) * at) / count + ROW.left,
+      ),
       y: ring.height - 24,
     }));
   const x = ring.centre.x - ring.rx - ring.nodeRadius - 250;
   const apart = Math.min(70, (ring.height - 130) / Math.max(1, count - 1));
   return Array.from({ length: count }, (_, at) => ({
     x: round(Math.max(34, x)),
-    y: round(Math.min(ring.height - 50 - (count - 1 - at) * apart, ring.centre.y + ring.ry * 0.1 + (at - (count - 1) / 2) * apart)),
+    y: round(
+      Math.min(
+        ring.height - 50 - (count - 1 - at) * apart,
+        ring.centre.y + ring.ry * 0.1 + (at - (count - 1) / 2) * apart,
+      ),
+    ),
   }));
 }
 
 /** The clients stand where there is room, not in a column of their own. */
-const hasCorners = (ring: RingLayout): boolean => ring.flat && (ring.bare || ring.width < COMPACT_WIDTH);
+const hasCorners = (ring: RingLayout): boolean =>
+  ring.flat && (ring.bare || ring.width < COMPACT_WIDTH);
 
 /** Beside its client on a narrow stage; else above or below it. */
 function clientLabel(place: Point, beside: boolean, above: boolean): LabelPlace {
@@ -116,20 +149,40 @@ function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
       .replace(/^https?:\/\//, '')
       .replace(/\/$/, '')
       .replace(/^localhost:/, '127.0.0.1:');
-  return endpoint !== undefined && (endpoint === member.name || (member.clientUrl !== '' && bare(endpoint) === bare(member.clientUrl)));
+  return (
+    endpoint !== undefined &&
+    (endpoint === member.name ||
+      (member.clientUrl !== '' && bare(endpoint) === bare(member.clientUrl)))
+  );
 }
 
 /** As many characters as lie over no member, no name and no other client; none if that is too few. */
-function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly MemberShape[], others: readonly Point[]): number {
+function charactersOf(
+  label: LabelPlace,
+  ring: RingLayout,
+  shapes: readonly MemberShape[],
+  others: readonly Point[],
+): number {
   const at = { ...label, y: label.y + ACTIVITY_DROP };
   const isFree = (characters: number): boolean => {
-    const box = textBox(at, 'x'.repeat(characters), ring.bare ? CLUSTER_VIEW_TYPE.bare.line : ACTIVITY_TYPE);
+    const box = textBox(
+      at,
+      'x'.repeat(characters),
+      ring.bare ? CLUSTER_VIEW_TYPE.bare.line : ACTIVITY_TYPE,
+    );
     return (
       box.right <= ring.width - 4 &&
       !others.some((other) => overlap(box, clientBox(other))) &&
       shapes.every((shape) => {
-        const crown = crownBox({ x: shape.place.x + shape.crown.x, y: shape.place.y + shape.crown.y });
-        return !touchesDisc(box, shape.place, shape.radius + RING_GAP) && !overlapsLabel(box, shape, ring.crowded) && !overlap(box, crown);
+        const crown = crownBox({
+          x: shape.place.x + shape.crown.x,
+          y: shape.place.y + shape.crown.y,
+        });
+        return (
+          !touchesDisc(box, shape.place, shape.radius + RING_GAP) &&
+          !overlapsLabel(box, shape, ring.crowded) &&
+          !overlap(box, crown)
+        );
       })
     );
   };
@@ -139,23 +192,40 @@ function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly Memb
 }
 
 /** As many as there is room for, in their order; those that do nothing give way first, the visitor before others. */
-function shownClients(ring: RingLayout, clients: readonly ClientView[], places = CLIENTS_MAX): readonly ClientView[] {
-  const rank = ({ activity, name }: ClientView): number => (activity !== undefined ? 0 : isUser(name) ? 2 : 1);
-  const wanted = clients.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(places, CLIENTS_MAX));
-  const widest = ROW.mark + characterOf(ring) * Math.max(0, ...wanted.map(({ name }) => name.length));
-  const shown = ring.compact ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest))) : wanted;
+function shownClients(
+  ring: RingLayout,
+  clients: readonly ClientView[],
+  places = CLIENTS_MAX,
+): readonly ClientView[] {
+  const rank = ({ activity, name }: ClientView): number =>
+    activity !== undefined ? 0 : isUser(name) ? 2 : 1;
+  const wanted = clients
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, Math.min(places, CLIENTS_MAX));
+  const widest =
+    ROW.mark + characterOf(ring) * Math.max(0, ...wanted.map(({ name }) => name.length));
+  const shown = ring.compact
+    ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest)))
+    : wanted;
   return clients.filter((client) => shown.includes(client));
 }
 
 /** The clients that are drawn, each with its way to the member that it asks. */
-export function clientShapes(ring: RingLayout, shapes: readonly MemberShape[], clients: readonly ClientView[]): readonly ClientShape[] {
+export function clientShapes(
+  ring: RingLayout,
+  shapes: readonly MemberShape[],
+  clients: readonly ClientView[],
+): readonly ClientShape[] {
   const edges = hasCorners(ring) ? edgePlaces(ring, shapes, clients) : undefined;
   const shown = shownClients(ring, clients, edges?.length);
   const places = edges?.slice(0, shown.length) ?? clientPlaces(ring, shown.length);
   let above = true;
   return shown.map((client, at) => {
     const place = places[at] ?? { x: 34, y: ring.centre.y };
-    const target = client.activity === undefined ? undefined : shapes.find((shape) => isEndpoint(shape.member, client.endpoint));
+    const target =
+      client.activity === undefined
+        ? undefined
+        : shapes.find((shape) => isEndpoint(shape.member, client.endpoint));
     // On the side where its link does not pass, unless the words of the client before it are there.
     above &&= target !== undefined && target.place.y > place.y;
     const label = clientLabel(place, ring.compact || hasCorners(ring), above);
@@ -166,11 +236,16 @@ export function clientShapes(ring: RingLayout, shapes: readonly MemberShape[], c
       place,
       label,
       characters: charactersOf(label, ring, shapes, others),
-      nameCharacters: ring.compact ? Math.max(CHARACTERS.least, Math.floor(room / characterOf(ring))) : CHARACTERS.most,
+      nameCharacters: ring.compact
+        ? Math.max(CHARACTERS.least, Math.floor(room / characterOf(ring)))
+        : CHARACTERS.most,
       link:
         target === undefined
           ? undefined
-          : [rounded(towards(place, target.place, 14)), rounded(towards(target.place, place, target.radius + RING_GAP))],
+          : [
+              rounded(towards(place, target.place, 14)),
+              rounded(towards(target.place, place, target.radius + RING_GAP)),
+            ],
     };
   });
 }

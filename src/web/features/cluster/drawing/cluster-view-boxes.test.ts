@@ -19,7 +19,10 @@ import {
   type Box,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { fittingScale, leastClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
-import { clusterViewScene, type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import {
+  clusterViewScene,
+  type ClusterViewScene,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { sampleMember, sampleMembers } from '#web/shared/testing/samples.ts';
 
 interface Named {
@@ -34,7 +37,11 @@ const RING = 9;
 const PHONE_TOOLS = { left: 8, bottom: 52 } as const;
 
 /** Every member may lead, so each has its crown; each has the lines that a lonely leader has. */
-function boxesOf(scene: ClusterViewScene, bare: boolean, lines: readonly string[]): readonly Named[] {
+function boxesOf(
+  scene: ClusterViewScene,
+  bare: boolean,
+  lines: readonly string[],
+): readonly Named[] {
   const type = bare ? CLUSTER_VIEW_TYPE.bare : CLUSTER_VIEW_TYPE.page;
   const shown = scene.ring.crowded ? [] : lines;
   return [
@@ -44,30 +51,52 @@ function boxesOf(scene: ClusterViewScene, bare: boolean, lines: readonly string[
         name: `${member.name} line ${at}`,
         box: textBox({ ...label, y: label.y + (at + 1) * LABEL_LINE }, line, type.line),
       })),
-      { name: `${member.name} crown`, box: crownBox({ x: place.x + crown.x, y: place.y + crown.y }) },
+      {
+        name: `${member.name} crown`,
+        box: crownBox({ x: place.x + crown.x, y: place.y + crown.y }),
+      },
     ]),
     ...scene.clients.flatMap(({ client, place, label, characters }) => [
       { name: `client ${client.name}`, box: discBox(place, 10) },
-      { name: `client ${client.name} name`, box: textBox(label, 'you', bare ? type.name : type.line) },
+      {
+        name: `client ${client.name} name`,
+        box: textBox(label, 'you', bare ? type.name : type.line),
+      },
       ...(client.activity === undefined || characters === 0
         ? []
         : [
             {
               name: `client ${client.name} does`,
-              box: textBox({ ...label, y: label.y + 17 }, client.activity.slice(0, characters), bare ? type.line : 13),
+              box: textBox(
+                { ...label, y: label.y + 17 },
+                client.activity.slice(0, characters),
+                bare ? type.line : 13,
+              ),
             },
           ]),
     ]),
-    ...scene.cuts.map(({ label }, at) => ({ name: `cut ${at}`, box: textBox(label, 'cut', type.line) })),
+    ...scene.cuts.map(({ label }, at) => ({
+      name: `cut ${at}`,
+      box: textBox(label, 'cut', type.line),
+    })),
   ];
 }
 
-function clashes(scene: ClusterViewScene, bare: boolean, lines: readonly string[]): readonly string[] {
+function clashes(
+  scene: ClusterViewScene,
+  bare: boolean,
+  lines: readonly string[],
+): readonly string[] {
   const boxes = boxesOf(scene, bare, lines);
-  const ofText = boxes.flatMap((a, at) => boxes.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) ? [`${a.name} / ${b.name}`] : [])));
+  const ofText = boxes.flatMap((a, at) =>
+    boxes.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) ? [`${a.name} / ${b.name}`] : [])),
+  );
   const onDiscs = boxes.flatMap(({ name, box }) =>
     scene.members
-      .filter(({ member, place, radius }) => !name.startsWith(`${member.name} `) && touchesDisc(box, place, radius + RING))
+      .filter(
+        ({ member, place, radius }) =>
+          !name.startsWith(`${member.name} `) && touchesDisc(box, place, radius + RING),
+      )
       .map(({ member }) => `${name} / disc of ${member.name}`),
   );
   const tools = scene.ring.compact && !bare ? PHONE_TOOLS : undefined;
@@ -75,7 +104,13 @@ function clashes(scene: ClusterViewScene, bare: boolean, lines: readonly string[
     .filter(({ box }) => tools !== undefined && box.top < tools.bottom && box.right > tools.left)
     .map(({ name }) => `${name} lies under the tools`);
   const outside = boxes
-    .filter(({ box }) => box.left < 0 || box.top < 0 || box.right > scene.ring.width || box.bottom > scene.ring.height)
+    .filter(
+      ({ box }) =>
+        box.left < 0 ||
+        box.top < 0 ||
+        box.right > scene.ring.width ||
+        box.bottom > scene.ring.height,
+    )
     .map(({ name }) => `${name} is off the stage`);
   return [...ofText, ...onDiscs, ...underTools, ...outside];
 }
@@ -83,7 +118,12 @@ function clashes(scene: ClusterViewScene, bare: boolean, lines: readonly string[
 /** What a client does may be longer than there is room for. */
 const LONG = 'watch --prefix --prev-kv /registry/pods';
 
-function sceneOf(count: number, width: number, height: number, { bare = false, alone = 0, busy = true } = {}): ClusterViewScene {
+function sceneOf(
+  count: number,
+  width: number,
+  height: number,
+  { bare = false, alone = 0, busy = true } = {},
+): ClusterViewScene {
   const members = Array.from({ length: count }, (_, at) => sampleMember(at + 1));
   const names = members.map(({ name }) => name);
   const frame: Pick<Frame, 'members' | 'clients' | 'links' | 'partition'> = {
@@ -134,43 +174,57 @@ describe.each([
 ] as const)('labels in %s', (_, words) => {
   const lines = [words.roles.leader, words.stage.noQuorum];
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 9].flatMap((count) => PAGES.map(([width, height]) => [count, width, height] as const)))(
-    'of %i members do not overlap on a stage of %i × %i',
-    (count, width, height) => {
-      expect(clashes(sceneOf(count, width, height), false, lines).join('\n')).toBe('');
-    },
-  );
-
-  it.each([1, 2, 3])('of %i members do not overlap on the lowest stages: a phone on its side, a phone with branches', (count) => {
-    expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
-    for (const width of [358, 298])
-      expect(clashes(sceneOf(count, width, leastClusterViewHeight(count, width)), false, lines).join('\n')).toBe('');
+  it.each(
+    [1, 2, 3, 4, 5, 6, 7, 9].flatMap((count) =>
+      PAGES.map(([width, height]) => [count, width, height] as const),
+    ),
+  )('of %i members do not overlap on a stage of %i × %i', (count, width, height) => {
+    expect(clashes(sceneOf(count, width, height), false, lines).join('\n')).toBe('');
   });
 
-  it.each([1, 3, 5, 7].flatMap((count) => ROOMS.map(([width, height]) => [count, width, height] as const)))(
-    'of %i members do not overlap for a room, on %i × %i',
-    (count, width, height) => {
-      expect(clashes(sceneOf(count, width, height, { bare: true }), true, lines).join('\n')).toBe('');
+  it.each([1, 2, 3])(
+    'of %i members do not overlap on the lowest stages: a phone on its side, a phone with branches',
+    (count) => {
+      expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
+      for (const width of [358, 298])
+        expect(
+          clashes(sceneOf(count, width, leastClusterViewHeight(count, width)), false, lines).join(
+            '\n',
+          ),
+        ).toBe('');
     },
   );
+
+  it.each(
+    [1, 3, 5, 7].flatMap((count) =>
+      ROOMS.map(([width, height]) => [count, width, height] as const),
+    ),
+  )('of %i members do not overlap for a room, on %i × %i', (count, width, height) => {
+    expect(clashes(sceneOf(count, width, height, { bare: true }), true, lines).join('\n')).toBe('');
+  });
 
   // A lesson, a panel and the log each take a part of a projector: the stage may have any shape.
-  it.each([1, 2, 3, 4, 5, 7])('of %i members do not overlap for a room, whatever place the stage is scaled to', (count) => {
-    const found = new Set<string>();
-    for (let width = 500; width <= 1900; width += 70)
-      for (let height = 240; height <= 1000; height += 40) {
-        const scale = fittingScale(count, width, height, 2, { bare: true });
-        const [w, h] = [Math.floor(width / scale), Math.floor(height / scale)];
-        for (const clash of clashes(sceneOf(count, w, h, { bare: true }), true, lines)) found.add(`${w} × ${h}: ${clash}`);
-      }
-    expect([...found].join('\n')).toBe('');
-  });
+  it.each([1, 2, 3, 4, 5, 7])(
+    'of %i members do not overlap for a room, whatever place the stage is scaled to',
+    (count) => {
+      const found = new Set<string>();
+      for (let width = 500; width <= 1900; width += 70)
+        for (let height = 240; height <= 1000; height += 40) {
+          const scale = fittingScale(count, width, height, 2, { bare: true });
+          const [w, h] = [Math.floor(width / scale), Math.floor(height / scale)];
+          for (const clash of clashes(sceneOf(count, w, h, { bare: true }), true, lines))
+            found.add(`${w} × ${h}: ${clash}`);
+        }
+      expect([...found].join('\n')).toBe('');
+    },
+  );
 });
 
 it('beside a lesson a room finds the name of each member below it, and not inside the ring', () => {
   expect.hasAssertions();
   const { members } = sceneOf(5, 327, 317, { bare: true });
-  for (const { label, place } of members.slice(1)) expect([label.x, label.y > place.y]).toEqual([place.x, true]);
+  for (const { label, place } of members.slice(1))
+    expect([label.x, label.y > place.y]).toEqual([place.x, true]);
 });
 
 it('clients are drawn with what they do where there is room, and the idle visitor gives way where there is none', () => {
@@ -178,17 +232,32 @@ it('clients are drawn with what they do where there is room, and the idle visito
     [1392, 620],
     [358, 458],
   ] as const)
-    expect(sceneOf(3, width, height).clients.map(({ characters }) => characters >= 4)).toEqual([true, true]);
+    expect(sceneOf(3, width, height).clients.map(({ characters }) => characters >= 4)).toEqual([
+      true,
+      true,
+    ]);
   // A lesson on a phone speaks of its own clients.
-  const clients = ['you', 'quick', 'certain'].map((name) => ({ name, frozen: false, activity: undefined, endpoint: undefined }));
-  const low = clusterViewScene({ members: sampleMembers(5), clients, links: [], partition: [] }, 368, 190, { bare: true });
+  const clients = ['you', 'quick', 'certain'].map((name) => ({
+    name,
+    frozen: false,
+    activity: undefined,
+    endpoint: undefined,
+  }));
+  const low = clusterViewScene(
+    { members: sampleMembers(5), clients, links: [], partition: [] },
+    368,
+    190,
+    { bare: true },
+  );
   expect(low.clients.map(({ client }) => client.name)).toEqual(['quick', 'certain']);
 });
 
 it('the faults of a member end before the edge of the stage', () => {
   const faults = 'disk 300 ms · torn write';
   expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
-  expect(keptOnClusterView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe('disk 300 ms · t…');
+  expect(keptOnClusterView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe(
+    'disk 300 ms · t…',
+  );
   expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
 });
 
@@ -203,24 +272,37 @@ it('a stage is scaled as little as its place demands', () => {
 describe('the word of a cut', () => {
   it.each(
     [3, 5, 7].flatMap((count) =>
-      [1, 2].flatMap((alone) => [...PAGES, ...ROOMS].map(([width, height]) => [count, alone, width, height] as const)),
+      [1, 2].flatMap((alone) =>
+        [...PAGES, ...ROOMS].map(([width, height]) => [count, alone, width, height] as const),
+      ),
     ),
-  )('with %i members, the first %i cut off, lies over nothing on %i × %i', (count, alone, width, height) => {
-    const bare = ROOMS.some(([w]) => w === width);
-    const found = clashes(sceneOf(count, width, height, { bare, alone, busy: false }), bare, [english.roles.follower]);
-    expect(found.filter((clash) => clash.includes('cut')).join('\n')).toBe('');
-  });
+  )(
+    'with %i members, the first %i cut off, lies over nothing on %i × %i',
+    (count, alone, width, height) => {
+      const bare = ROOMS.some(([w]) => w === width);
+      const found = clashes(sceneOf(count, width, height, { bare, alone, busy: false }), bare, [
+        english.roles.follower,
+      ]);
+      expect(found.filter((clash) => clash.includes('cut')).join('\n')).toBe('');
+    },
+  );
 });
 
 /** Every cut of neighbours from the rest, the smaller side named: whose disc or name its line touches. */
 function touchedByCuts(count: number, width: number, height: number): readonly string[] {
   const members = Array.from({ length: count }, (_, at) => sampleMember(at + 1));
   const names = members.map(({ name }) => name);
-  const runs = names.flatMap((_, first) => Array.from({ length: Math.floor(count / 2) }, (__, more) => [first, more + 1] as const));
+  const runs = names.flatMap((_, first) =>
+    Array.from({ length: Math.floor(count / 2) }, (__, more) => [first, more + 1] as const),
+  );
   return runs.flatMap(([first, length]) => {
     const side = Array.from({ length }, (_, at) => names[(first + at) % count] ?? '');
     const partition = [side, names.filter((name) => !side.includes(name))];
-    const { cuts, members: shapes, ring } = clusterViewScene({ members, clients: [], links: [], partition }, width, height);
+    const {
+      cuts,
+      members: shapes,
+      ring,
+    } = clusterViewScene({ members, clients: [], links: [], partition }, width, height);
     return cuts.flatMap(({ curve }) =>
       touchedBy(curve, shapes, ring.crowded).flatMap(({ name, part }) =>
         part === 'line' ? [] : [`the cut of ${side.join(' and ')} touches the ${part} of ${name}`],
@@ -233,16 +315,30 @@ describe('the line of a cut', () => {
   it.each([
     // Nine find room only on the whole page; where there is less, a line touches as little as it can.
     ...[2, 3, 4, 5, 6, 7, 8, 9].map((count) => [count, 1392, 620] as const),
-    ...[2, 3, 4, 5, 6, 7, 8].flatMap((count) => [[count, 1392, 396] as const, [count, 925, 406] as const, [count, 976, 450] as const]),
+    ...[2, 3, 4, 5, 6, 7, 8].flatMap((count) => [
+      [count, 1392, 396] as const,
+      [count, 925, 406] as const,
+      [count, 976, 450] as const,
+    ]),
     ...[2, 3, 4, 5, 6, 7].map((count) => [count, 990, 340] as const),
-    ...[2, 3, 4, 5].flatMap((count) => [[count, 634, 254] as const, [count, 358, 458] as const, [count, 338, 396] as const]),
-  ])('of neighbours among %i members passes over no disc and through no name on %i × %i', (count, width, height) => {
-    expect(touchedByCuts(count, width, height).join('\n')).toBe('');
-  });
+    ...[2, 3, 4, 5].flatMap((count) => [
+      [count, 634, 254] as const,
+      [count, 358, 458] as const,
+      [count, 338, 396] as const,
+    ]),
+  ])(
+    'of neighbours among %i members passes over no disc and through no name on %i × %i',
+    (count, width, height) => {
+      expect(touchedByCuts(count, width, height).join('\n')).toBe('');
+    },
+  );
 
   it('keeps those apart that are cut off, however many they are', () => {
     for (const count of [3, 5, 7, 9]) {
-      const { cuts } = sceneOf(count, 1392, 620, { alone: 1 + Math.floor((count - 1) / 2), busy: false });
+      const { cuts } = sceneOf(count, 1392, 620, {
+        alone: 1 + Math.floor((count - 1) / 2),
+        busy: false,
+      });
       expect(cuts).toHaveLength(1);
     }
   });
@@ -256,22 +352,35 @@ it('a crown that would lie over a neighbour moves outwards', () => {
 it.each([
   [366, 420],
   [1390, 610],
-])('programs with long names are all drawn on a stage of %i × %i, clear of each other', (width, height) => {
-  const idle = ['you', 'curl-1', 'curl-2', 'node-1'].map((name) => ({ name, frozen: false, activity: undefined, endpoint: undefined }));
-  const busy = ['grpc-go-1', 'python-requests-1', 'grpc-go-2'].map((name, at) => ({
-    name,
-    frozen: false,
-    activity: ':51234 grpc-go/1.33.3',
-    endpoint: `etcd-${at + 1}`,
-  }));
-  const { clients } = clusterViewScene({ members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] }, width, height);
-  expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
-  const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
-    discBox(place, 10),
-    textBox(label, client.name.slice(0, nameCharacters), CLUSTER_VIEW_TYPE.page.line),
-    textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
-  ]);
-  expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);
-  for (const [at, own] of boxes.entries())
-    for (const other of boxes.slice(at + 1).flat()) expect(own.filter((box) => overlap(box, other))).toEqual([]);
-});
+])(
+  'programs with long names are all drawn on a stage of %i × %i, clear of each other',
+  (width, height) => {
+    const idle = ['you', 'curl-1', 'curl-2', 'node-1'].map((name) => ({
+      name,
+      frozen: false,
+      activity: undefined,
+      endpoint: undefined,
+    }));
+    const busy = ['grpc-go-1', 'python-requests-1', 'grpc-go-2'].map((name, at) => ({
+      name,
+      frozen: false,
+      activity: ':51234 grpc-go/1.33.3',
+      endpoint: `etcd-${at + 1}`,
+    }));
+    const { clients } = clusterViewScene(
+      { members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] },
+      width,
+      height,
+    );
+    expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
+    const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
+      discBox(place, 10),
+      textBox(label, client.name.slice(0, nameCharacters), CLUSTER_VIEW_TYPE.page.line),
+      textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
+    ]);
+    expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);
+    for (const [at, own] of boxes.entries())
+      for (const other of boxes.slice(at + 1).flat())
+        expect(own.filter((box) => overlap(box, other))).toEqual([]);
+  },
+);

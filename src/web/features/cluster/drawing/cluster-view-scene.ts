@@ -7,10 +7,18 @@ import type { Frame } from '#protocol/frame.ts';
 import { clientShapes, type ClientShape } from '#web/features/cluster/drawing/client-place.ts';
 import { cutShapes, type CutShape } from '#web/features/cluster/drawing/cut-line.ts';
 import { placeWord } from '#web/features/cluster/drawing/cut-word.ts';
-import { isSevered, linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
+import {
+  isSevered,
+  linkShapes,
+  type LinkShape,
+} from '#web/features/cluster/drawing/link-shapes.ts';
 import { crownPlace, placeNames } from '#web/features/cluster/drawing/member-label.ts';
 import { between, round, rounded } from '#web/shared/drawing/point.ts';
-import { layOutRing, type RingLayout, type RingOptions } from '#web/features/cluster/drawing/ring-layout.ts';
+import {
+  layOutRing,
+  type RingLayout,
+  type RingOptions,
+} from '#web/features/cluster/drawing/ring-layout.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 export interface ClusterViewScene {
@@ -40,9 +48,11 @@ export function clusterViewScene(
   const { members, partition } = frame;
   const ring = layOutRing(members.length, width, height, options);
   const names = members.map((member) => member.name);
-  const apart = (a: string | undefined, b: string | undefined): boolean => isSevered([], partition, a ?? '', b ?? '');
+  const apart = (a: string | undefined, b: string | undefined): boolean =>
+    isSevered([], partition, a ?? '', b ?? '');
   // On a ring of many its neighbour on the right stands there.
-  const cutLeft = members.length <= 7 && apart(names[0], names.at(-1)) && !apart(names[0], names[1]);
+  const cutLeft =
+    members.length <= 7 && apart(names[0], names.at(-1)) && !apart(names[0], names[1]);
   const discs = members.map((member, at) => ({
     member,
     place: ring.members[at] ?? ring.centre,
@@ -55,11 +65,16 @@ export function clusterViewScene(
   });
   // On a narrow stage names stand below the members, beside the outer links.
   const links = linkShapes(shapes, frame).map((link) =>
-    ring.compact ? { ...link, middle: rounded(between(link.middle, ring.centre, NOTE_INWARDS)) } : link,
+    ring.compact
+      ? { ...link, middle: rounded(between(link.middle, ring.centre, NOTE_INWARDS)) }
+      : link,
   );
   const clients = clientShapes(ring, shapes, frame.clients);
   const [note] = links;
-  const alike = links.length > NOTES_MAX && note !== undefined && links.every((link) => link.note === note.note);
+  const alike =
+    links.length > NOTES_MAX &&
+    note !== undefined &&
+    links.every((link) => link.note === note.note);
   return {
     ring,
     members: shapes,

@@ -3,18 +3,34 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
 import { cutShapes } from '#web/features/cluster/drawing/cut-line.ts';
-import { MemberDrawing, timerArc, timerLeft } from '#web/features/cluster/drawing/MemberDrawing.tsx';
+import {
+  MemberDrawing,
+  timerArc,
+  timerLeft,
+} from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { BundleDrawing, MessageDrawing } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { BUNDLE_FROM, placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import { layOutRing } from '#web/features/cluster/drawing/ring-layout.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { sampleMember as member, sampleMembers as members, sampleMessage as message } from '#web/shared/testing/samples.ts';
+import {
+  sampleMember as member,
+  sampleMembers as members,
+  sampleMessage as message,
+} from '#web/shared/testing/samples.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 const sceneOf = (count: number, width = 1000, height = 600) =>
-  clusterViewScene({ members: members(count), clients: [], links: [], partition: [] }, width, height);
-const bothWays = (from: string, to: string, setting: { readonly cut: boolean; readonly note: string }) => [
+  clusterViewScene(
+    { members: members(count), clients: [], links: [], partition: [] },
+    width,
+    height,
+  );
+const bothWays = (
+  from: string,
+  to: string,
+  setting: { readonly cut: boolean; readonly note: string },
+) => [
   { from, to, ...setting },
   { from: to, to: from, ...setting },
 ];
@@ -61,32 +77,44 @@ describe('the ring', () => {
       expect(a.x).toBeLessThanOrEqual(width - ring.nodeRadius);
       expect(a.y).toBeGreaterThanOrEqual(ring.nodeRadius);
       expect(a.y).toBeLessThanOrEqual(height - ring.nodeRadius);
-      for (const b of ring.members.slice(at + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * ring.nodeRadius);
+      for (const b of ring.members.slice(at + 1))
+        expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * ring.nodeRadius);
     });
   });
 
   it('draws a link between every two members, dotted where it is severed', () => {
     const scene = clusterViewScene(
-      { members: members(5), clients: [], links: bothWays('etcd-1', 'etcd-3', { cut: true, note: '' }), partition: [] },
+      {
+        members: members(5),
+        clients: [],
+        links: bothWays('etcd-1', 'etcd-3', { cut: true, note: '' }),
+        partition: [],
+      },
       1000,
       600,
     );
     expect(scene.links).toHaveLength(10);
-    expect(scene.links.filter((link) => link.severed).map((link) => [link.from, link.to])).toEqual([['etcd-1', 'etcd-3']]);
+    expect(scene.links.filter((link) => link.severed).map((link) => [link.from, link.to])).toEqual([
+      ['etcd-1', 'etcd-3'],
+    ]);
   });
 
   it('links a client to the member that it talks to, by name or by URL', () => {
-    const client = (endpoint: string | undefined) => ({ name: 'you', frozen: false, activity: 'put a b', endpoint });
+    const client = (endpoint: string | undefined) => ({
+      name: 'you',
+      frozen: false,
+      activity: 'put a b',
+      endpoint,
+    });
     const linked = (endpoint: string | undefined): boolean =>
-      clusterViewScene({ members: members(3), clients: [client(endpoint)], links: [], partition: [] }, 1000, 600).clients[0]?.link !==
-      undefined;
-    expect(['etcd-2', '127.0.0.1:2479', 'http://localhost:2479', undefined, '127.0.0.1:9'].map(linked)).toEqual([
-      true,
-      true,
-      true,
-      false,
-      false,
-    ]);
+      clusterViewScene(
+        { members: members(3), clients: [client(endpoint)], links: [], partition: [] },
+        1000,
+        600,
+      ).clients[0]?.link !== undefined;
+    expect(
+      ['etcd-2', '127.0.0.1:2479', 'http://localhost:2479', undefined, '127.0.0.1:9'].map(linked),
+    ).toEqual([true, true, true, false, false]);
   });
 
   it('severs exactly the links between the sides of a cut', () => {
@@ -94,7 +122,11 @@ describe('the ring', () => {
       ['etcd-1', 'etcd-2'],
       ['etcd-3', 'etcd-4', 'etcd-5'],
     ];
-    const scene = clusterViewScene({ members: members(5), clients: [], links: [], partition }, 1000, 600);
+    const scene = clusterViewScene(
+      { members: members(5), clients: [], links: [], partition },
+      1000,
+      600,
+    );
     expect(scene.links.filter((link) => link.severed)).toHaveLength(6);
   });
 });
@@ -102,7 +134,11 @@ describe('the ring', () => {
 describe('a cut', () => {
   const ring = layOutRing(5, 1000, 600);
   const names = members(5).map((each) => each.name);
-  const shapes = clusterViewScene({ members: members(5), clients: [], links: [], partition: [] }, 1000, 600).members;
+  const shapes = clusterViewScene(
+    { members: members(5), clients: [], links: [], partition: [] },
+    1000,
+    600,
+  ).members;
 
   it('is one line between two sides that stand together', () => {
     expect(
@@ -167,7 +203,11 @@ describe('a message', () => {
     const later = at(3500, { lost })[0];
     expect(later?.lost).toBe(true);
     expect(later?.place).toEqual(at(4900, { lost })[0]?.place);
-    expect(renderToStaticMarkup(<svg>{later !== undefined && <MessageDrawing shape={later} label="x" />}</svg>)).toContain('msg-cross');
+    expect(
+      renderToStaticMarkup(
+        <svg>{later !== undefined && <MessageDrawing shape={later} label="x" />}</svg>,
+      ),
+    ).toContain('msg-cross');
   });
 
   it('stands still in the middle of its way for who wants no motion', () => {
@@ -180,7 +220,9 @@ describe('a message', () => {
 
   it('carries a box for each entry, at most three, and counts the rest', () => {
     const [shape] = at(2000, { entries: 5 });
-    const svg = renderToStaticMarkup(<svg>{shape !== undefined && <MessageDrawing shape={shape} label="append" />}</svg>);
+    const svg = renderToStaticMarkup(
+      <svg>{shape !== undefined && <MessageDrawing shape={shape} label="append" />}</svg>,
+    );
     expect(svg.match(/<rect/g)).toHaveLength(3);
     expect(svg).toContain('+2');
   });
@@ -190,7 +232,12 @@ describe('a message', () => {
     const lost = message({ id: 9998, lost: { at: 0, reason: 'loss' } });
     const other = message({ id: 9999, from: 'etcd-2', to: 'etcd-3', kind: 'vote' });
     const crowd = [{ from: 'etcd-1', to: 'etcd-2', kind: 'append' as const, count: 100 }];
-    const { shapes, bundles } = placeMessages(scene, { messages: [...puts, lost, other], crowd }, 2000, { still: false });
+    const { shapes, bundles } = placeMessages(
+      scene,
+      { messages: [...puts, lost, other], crowd },
+      2000,
+      { still: false },
+    );
     expect(bundles.map(({ from, to, form, count }) => [from, to, form, count])).toEqual([
       ['etcd-1', 'etcd-2', 'append', BUNDLE_FROM + 110],
     ]);
@@ -224,8 +271,12 @@ describe('a member', () => {
     expect(timerLeft({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 250)).toBe(0.75);
     expect(timerLeft({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 2000)).toBe(0);
     expect(timerLeft({ timer: undefined }, 0)).toBeUndefined();
-    expect(timerArc(40, 0.5)).toMatchInlineSnapshot(`"M0,-48.5A48.5,48.5,0,1,1,0,48.5L0,45.5A45.5,45.5,0,1,0,0,-45.5Z"`);
-    expect(draw({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 250)).toContain('class="timer"');
+    expect(timerArc(40, 0.5)).toMatchInlineSnapshot(
+      `"M0,-48.5A48.5,48.5,0,1,1,0,48.5L0,45.5A45.5,45.5,0,1,0,0,-45.5Z"`,
+    );
+    expect(draw({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 250)).toContain(
+      'class="timer"',
+    );
   });
 
   it('that asks for votes shows them by shape', () => {
@@ -253,6 +304,13 @@ describe('a member', () => {
 
 describe('terms', () => {
   it('have a cycle of colours, and none before the first', () => {
-    expect([0, 1, 2, 6, 7, 8].map(termClass)).toEqual(['term-0', 'term-1', 'term-2', 'term-6', 'term-1', 'term-2']);
+    expect([0, 1, 2, 6, 7, 8].map(termClass)).toEqual([
+      'term-0',
+      'term-1',
+      'term-2',
+      'term-6',
+      'term-1',
+      'term-2',
+    ]);
   });
 });

@@ -26,14 +26,17 @@ const WORD = 30;
 function wordPlace(ring: RingLayout, end: Point): CutShape['label'] {
   const anchor = end.x >= ring.centre.x ? 'start' : 'end';
   const wanted = anchor === 'start' ? end.x + 6 : end.x - 6;
-  const x = anchor === 'start' ? Math.min(wanted, ring.width - EDGE - WORD) : Math.max(wanted, EDGE + WORD);
+  const x =
+    anchor === 'start' ? Math.min(wanted, ring.width - EDGE - WORD) : Math.max(wanted, EDGE + WORD);
   // What finds no place beside the end stands above it.
   const y = x === wanted ? end.y + 4 : end.y - 10;
   return { x: round(x), y: round(Math.min(Math.max(y, 16), ring.height - EDGE)), anchor };
 }
 
 /** Runs of neighbours on the same side, as positions on the ring: first and count. */
-function runsOf(sideAt: readonly number[]): readonly { readonly first: number; readonly count: number; readonly side: number }[] {
+function runsOf(
+  sideAt: readonly number[],
+): readonly { readonly first: number; readonly count: number; readonly side: number }[] {
   const count = sideAt.length;
   const start = sideAt.findIndex((side, at) => side !== sideAt[(at + count - 1) % count]);
   if (start < 0) return [];
@@ -49,7 +52,11 @@ function runsOf(sideAt: readonly number[]): readonly { readonly first: number; r
 }
 
 /** @param sides the members of each side, by name; a member on no side stands alone on a side of its own. */
-export function cutShapes(ring: RingLayout, members: readonly NamedDisc[], sides: readonly (readonly string[])[]): readonly CutShape[] {
+export function cutShapes(
+  ring: RingLayout,
+  members: readonly NamedDisc[],
+  sides: readonly (readonly string[])[],
+): readonly CutShape[] {
   if (sides.length < 2) return [];
   const sideAt = members.map(({ member }, at) => {
     const side = sides.findIndex((names) => names.includes(member.name));
@@ -61,7 +68,8 @@ export function cutShapes(ring: RingLayout, members: readonly NamedDisc[], sides
   return runsOf(sideAt)
     .filter((run) => run.side !== home)
     .flatMap((run) => {
-      const isCutOff = (at: number): boolean => (at - run.first + members.length) % members.length < run.count;
+      const isCutOff = (at: number): boolean =>
+        (at - run.first + members.length) % members.length < run.count;
       const cut = {
         from: ringAngle(run.first - 0.5, members.length),
         to: ringAngle(run.first + run.count - 0.5, members.length),

@@ -70,10 +70,15 @@ const obstacleOf =
     label: labelBoxes(shape, crowded),
   });
 
-const samplesOf = (curve: CutCurve): readonly Point[] => Array.from({ length: SAMPLES + 1 }, (_, at) => curvePoint(curve, at / SAMPLES));
+const samplesOf = (curve: CutCurve): readonly Point[] =>
+  Array.from({ length: SAMPLES + 1 }, (_, at) => curvePoint(curve, at / SAMPLES));
 
 /** What a curve touches of the members. */
-export function touchedBy(curve: CutCurve, members: readonly NamedDisc[], crowded: boolean): readonly Touched[] {
+export function touchedBy(
+  curve: CutCurve,
+  members: readonly NamedDisc[],
+  crowded: boolean,
+): readonly Touched[] {
   const points = samplesOf(curve);
   return members.map(obstacleOf(crowded)).flatMap((obstacle) => {
     const part = touchedPart(points, obstacle);
@@ -81,13 +86,17 @@ export function touchedBy(curve: CutCurve, members: readonly NamedDisc[], crowde
   });
 }
 
-function touchedPart(points: readonly Point[], { place, nearest, label }: Obstacle): Touched['part'] | undefined {
+function touchedPart(
+  points: readonly Point[],
+  { place, nearest, label }: Obstacle,
+): Touched['part'] | undefined {
   let line = label.length;
   for (const { x, y } of points) {
     if ((x - place.x) ** 2 + (y - place.y) ** 2 < nearest) return 'disc';
     for (let at = 0; at < line; at++) {
       const box = label[at];
-      if (box !== undefined && x > box.left && x < box.right && y > box.top && y < box.bottom) line = at;
+      if (box !== undefined && x > box.left && x < box.right && y > box.top && y < box.bottom)
+        line = at;
     }
   }
   if (line === label.length) return undefined;
@@ -113,8 +122,15 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
           // A quadratic curve passes half-way between its chord and its control point.
           const control = ringPoint(ring, axis, 2 * (last + (next - last) * depth) - chord);
           yield {
-            curve: { from: ringPoint(ring, from, outside), control, to: ringPoint(ring, to, outside) },
-            plainness: WEIGHT.outside * o + WEIGHT.depth * d + WEIGHT.shift * 10 * (Math.abs(first) + Math.abs(second)),
+            curve: {
+              from: ringPoint(ring, from, outside),
+              control,
+              to: ringPoint(ring, to, outside),
+            },
+            plainness:
+              WEIGHT.outside * o +
+              WEIGHT.depth * d +
+              WEIGHT.shift * 10 * (Math.abs(first) + Math.abs(second)),
           };
         }
 }
@@ -123,11 +139,24 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
  * Whether the curve has the run on one side and the rest on the other: closed around the outside of the ring it holds
  * the run alone.
  */
-function separates(curve: CutCurve, run: CutRun, rest: readonly NamedDisc[], ring: RingLayout): boolean {
+function separates(
+  curve: CutCurve,
+  run: CutRun,
+  rest: readonly NamedDisc[],
+  ring: RingLayout,
+): boolean {
   const far = ringPoint(ring, (run.from + run.to) / 2, 9);
   const round = [run.from, run.to].map((angle) => ringPoint(ring, angle, 6));
-  const shape = [...Array.from({ length: 17 }, (_, at) => curvePoint(curve, at / 16)), round[1] ?? far, far, round[0] ?? far];
-  return run.members.every(({ place }) => isInside(place, shape)) && rest.every(({ place }) => !isInside(place, shape));
+  const shape = [
+    ...Array.from({ length: 17 }, (_, at) => curvePoint(curve, at / 16)),
+    round[1] ?? far,
+    far,
+    round[0] ?? far,
+  ];
+  return (
+    run.members.every(({ place }) => isInside(place, shape)) &&
+    rest.every(({ place }) => !isInside(place, shape))
+  );
 }
 
 function isInside({ x, y }: Point, shape: readonly Point[]): boolean {
@@ -139,7 +168,11 @@ function isInside({ x, y }: Point, shape: readonly Point[]): boolean {
   return inside;
 }
 
-function findCurve(ring: RingLayout, run: CutRun, rest: readonly NamedDisc[]): CutCurve | undefined {
+function findCurve(
+  ring: RingLayout,
+  run: CutRun,
+  rest: readonly NamedDisc[],
+): CutCurve | undefined {
   const obstacles = [...run.members, ...rest].map(obstacleOf(ring.crowded));
   let best: { readonly curve: CutCurve; readonly cost: number } | undefined;
   for (const { curve, plainness } of candidates(ring, run, obstacles.length)) {
@@ -160,7 +193,11 @@ function findCurve(ring: RingLayout, run: CutRun, rest: readonly NamedDisc[]): C
 const remembered = new Map<string, CutCurve | undefined>();
 
 /** The way of the cut between a run and the rest of the members; undefined if no curve keeps them apart. */
-export function cutCurve(ring: RingLayout, run: CutRun, rest: readonly NamedDisc[]): CutCurve | undefined {
+export function cutCurve(
+  ring: RingLayout,
+  run: CutRun,
+  rest: readonly NamedDisc[],
+): CutCurve | undefined {
   const key = [
     ring.width,
     ring.height,

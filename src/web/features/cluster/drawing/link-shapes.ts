@@ -35,14 +35,24 @@ function cutWay(links: readonly LinkView[], a: string, b: string): LinkShape['on
 }
 
 /** Nothing passes between two members: a partition stands between them, or both directions are cut. */
-export function isSevered(links: readonly LinkView[], sides: readonly (readonly string[])[], a: string, b: string): boolean {
+export function isSevered(
+  links: readonly LinkView[],
+  sides: readonly (readonly string[])[],
+  a: string,
+  b: string,
+): boolean {
   const sideA = sides.find((side) => side.includes(a));
   if (sides.length > 1 && !(sideA?.includes(b) ?? false)) return true;
-  return [`${a} ${b}`, `${b} ${a}`].every((way) => links.some((link) => link.cut && `${link.from} ${link.to}` === way));
+  return [`${a} ${b}`, `${b} ${a}`].every((way) =>
+    links.some((link) => link.cut && `${link.from} ${link.to}` === way),
+  );
 }
 
 /** A link for each two members. */
-export function linkShapes(shapes: readonly MemberShape[], { links, partition }: Pick<Frame, 'links' | 'partition'>): readonly LinkShape[] {
+export function linkShapes(
+  shapes: readonly MemberShape[],
+  { links, partition }: Pick<Frame, 'links' | 'partition'>,
+): readonly LinkShape[] {
   return shapes.flatMap((from, at) =>
     shapes.slice(at + 1).map((to): LinkShape => {
       const [one, other] = [from.member.name, to.member.name];

@@ -12,7 +12,12 @@ import {
   touchesDisc,
   type Box,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { crownAbove, RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  crownAbove,
+  RING_GAP,
+  type LabelPlace,
+  type MemberShape,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A member on the ring without its words. */
 interface Disc {
@@ -44,19 +49,43 @@ const belowOf = (ring: RingLayout): number => (ring.bare ? BELOW + 6 : BELOW);
  * Beside a member at the side of the ring, below one at its foot.
  * @param cutLeft a cut passes to the left of the member at the top
  */
-function usualLabel(ring: RingLayout, place: Point, at: number, count: number, radius: number, cutLeft: boolean): LabelPlace {
+function usualLabel(
+  ring: RingLayout,
+  place: Point,
+  at: number,
+  count: number,
+  radius: number,
+  cutLeft: boolean,
+): LabelPlace {
   const angle = ringAngle(at, count);
   const u = Math.sin(angle);
   const v = -Math.cos(angle);
   if (!ring.flat && (count === 1 || v > 0.4))
-    return { x: place.x, y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 28)), anchor: 'middle' };
+    return {
+      x: place.x,
+      y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 28)),
+      anchor: 'middle',
+    };
   const out = radius + BESIDE;
-  if (v < -0.9) return { x: round(place.x + (cutLeft ? out : -out)), y: round(place.y - TOP_RISE), anchor: cutLeft ? 'start' : 'end' };
-  if (ring.compact) return { x: place.x, y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 24)), anchor: 'middle' };
+  if (v < -0.9)
+    return {
+      x: round(place.x + (cutLeft ? out : -out)),
+      y: round(place.y - TOP_RISE),
+      anchor: cutLeft ? 'start' : 'end',
+    };
+  if (ring.compact)
+    return {
+      x: place.x,
+      y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 24)),
+      anchor: 'middle',
+    };
   return {
     x: round(place.x + (u >= 0 ? 1 : -1) * out),
     // A name alone moves away from its neighbours on both halves; one with lines below it only upwards.
-    y: round(place.y + (ring.crowded ? NAME_SINK + SIDE_SPREAD * v : SIDE_SPREAD * Math.min(0, v) - SIDE_RISE)),
+    y: round(
+      place.y +
+        (ring.crowded ? NAME_SINK + SIDE_SPREAD * v : SIDE_SPREAD * Math.min(0, v) - SIDE_RISE),
+    ),
     anchor: u >= 0 ? 'start' : 'end',
   };
 }
@@ -84,7 +113,11 @@ function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelP
 }
 
 /** The members with their names. Where many stand close together each name takes a place of its own that is free. */
-export function placeNames(ring: RingLayout, discs: readonly Disc[], cutLeft: boolean): readonly NamedDisc[] {
+export function placeNames(
+  ring: RingLayout,
+  discs: readonly Disc[],
+  cutLeft: boolean,
+): readonly NamedDisc[] {
   const placed: NamedDisc[] = [];
   const type = ring.flat || ring.bare ? CLUSTER_VIEW_TYPE.bare.name : CLUSTER_VIEW_TYPE.page.name;
   discs.forEach((disc, at) => {
@@ -113,7 +146,9 @@ export function labelBoxes({ label, member }: NamedDisc, crowded: boolean): read
   const lines = crowded ? [] : [1, 2];
   return [
     textBox(label, member.name, type.name),
-    ...lines.map((line) => textBox({ ...label, y: label.y + line * LABEL_LINE }, USUAL_LINE, type.line)),
+    ...lines.map((line) =>
+      textBox({ ...label, y: label.y + line * LABEL_LINE }, USUAL_LINE, type.line),
+    ),
   ];
 }
 
@@ -122,7 +157,11 @@ export const overlapsLabel = (box: Box, shape: NamedDisc, crowded: boolean): boo
   labelBoxes(shape, crowded).some((part) => overlap(box, part));
 
 /** Above the member; beside its upper edge, outwards, where another member's disc or label lies there. */
-export function crownPlace(ring: RingLayout, shape: NamedDisc, others: readonly NamedDisc[]): Point {
+export function crownPlace(
+  ring: RingLayout,
+  shape: NamedDisc,
+  others: readonly NamedDisc[],
+): Point {
   const foot = shape.radius + 13;
   const above = crownAbove(shape.radius);
   const outwards = shape.place.x >= ring.centre.x ? 1 : -1;
@@ -134,8 +173,12 @@ export function crownPlace(ring: RingLayout, shape: NamedDisc, others: readonly 
   const isFree = (at: Point): boolean => {
     const box = crownBox({ x: shape.place.x + at.x, y: shape.place.y + at.y });
     return [shape, ...others].every(
-      (other) => (other === shape || !touchesDisc(box, other.place, other.radius + RING_GAP)) && !overlapsLabel(box, other, ring.crowded),
+      (other) =>
+        (other === shape || !touchesDisc(box, other.place, other.radius + RING_GAP)) &&
+        !overlapsLabel(box, other, ring.crowded),
     );
   };
-  return [above, ...[30, 45, -30, -45, 60, -60, 75, -75, 90, -90].map(beside)].find(isFree) ?? above;
+  return (
+    [above, ...[30, 45, -30, -45, 60, -60, 75, -75, 90, -90].map(beside)].find(isFree) ?? above
+  );
 }

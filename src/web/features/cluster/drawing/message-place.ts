@@ -103,26 +103,40 @@ export interface PlaceOptions {
  */
 export function placeMessages(
   scene: ClusterViewScene,
-  { messages, crowd }: { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[] },
+  {
+    messages,
+    crowd,
+  }: { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[] },
   now: number,
   options: PlaceOptions,
 ): Travelling {
   const ends = new Map<string, { readonly place: Point; readonly gap: number }>();
-  for (const shape of scene.members) ends.set(shape.member.name, { place: shape.place, gap: shape.radius + RING_GAP });
+  for (const shape of scene.members)
+    ends.set(shape.member.name, { place: shape.place, gap: shape.radius + RING_GAP });
   for (const shape of scene.clients) ends.set(shape.client.name, { place: shape.place, gap: 14 });
   const shapes: MessageShape[] = [];
   for (const message of messages) {
     const from = ends.get(message.from);
     const to = ends.get(message.to);
-    if (from === undefined || to === undefined || now < message.sentAt || now > message.arrivesAt) continue;
+    if (from === undefined || to === undefined || now < message.sentAt || now > message.arrivesAt)
+      continue;
     const start = towards(from.place, to.place, from.gap);
     const end = towards(to.place, from.place, to.gap);
     const way = Math.max(1, message.arrivesAt - message.sentAt);
     const gone = options.still ? 0.5 : Math.min(1, (now - message.sentAt) / way);
     const lost = message.lost !== undefined && (options.still || gone >= message.lost.at);
-    const on = between(start, end, message.lost === undefined ? gone : Math.min(gone, message.lost.at));
+    const on = between(
+      start,
+      end,
+      message.lost === undefined ? gone : Math.min(gone, message.lost.at),
+    );
     const place = aside(on, start, end, KEEP_RIGHT);
-    shapes.push({ message, form: FORMS[message.kind], place: { x: round(place.x), y: round(place.y) }, lost });
+    shapes.push({
+      message,
+      form: FORMS[message.kind],
+      place: { x: round(place.x), y: round(place.y) },
+      lost,
+    });
   }
   if (shapes.length + crowd.length <= BUNDLE_FROM) return { shapes, bundles: [] };
   return bundled(shapes, crowd, ends);
@@ -130,8 +144,22 @@ export function placeMessages(
 
 type Ends = ReadonlyMap<string, { readonly place: Point; readonly gap: number }>;
 
-function bundled(shapes: readonly MessageShape[], crowd: readonly CrowdView[], ends: Ends): Travelling {
-  const ways = new Map<string, { from: string; to: string; form: MessageForm; count: number; entries: number; shapes: MessageShape[] }>();
+function bundled(
+  shapes: readonly MessageShape[],
+  crowd: readonly CrowdView[],
+  ends: Ends,
+): Travelling {
+  const ways = new Map<
+    string,
+    {
+      from: string;
+      to: string;
+      form: MessageForm;
+      count: number;
+      entries: number;
+      shapes: MessageShape[];
+    }
+  >();
   const wayOf = (from: string, to: string, form: MessageForm) => {
     const key = `${from}>${to}:${form}`;
     const way = ways.get(key) ?? { from, to, form, count: 0, entries: 0, shapes: [] };
@@ -158,7 +186,15 @@ function bundled(shapes: readonly MessageShape[], crowd: readonly CrowdView[], e
     const start = towards(a.place, b.place, a.gap);
     const end = towards(b.place, a.place, b.gap);
     const place = aside(between(start, end, BUNDLE_AT[form]), start, end, 2 * KEEP_RIGHT);
-    bundles.push({ key, from, to, form, place: { x: round(place.x), y: round(place.y) }, count, entries });
+    bundles.push({
+      key,
+      from,
+      to,
+      form,
+      place: { x: round(place.x), y: round(place.y) },
+      count,
+      entries,
+    });
   }
   return { shapes: alone, bundles };
 }

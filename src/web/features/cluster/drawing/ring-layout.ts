@@ -68,7 +68,11 @@ const BARE_LINES_HEIGHT = 225;
 const BARE_COMPACT_LINES_HEIGHT = 440;
 
 /** The least height (px) of a stage on which nothing lies over something else. */
-export function leastClusterViewHeight(count: number, width: number, { bare = false }: RingOptions = {}): number {
+export function leastClusterViewHeight(
+  count: number,
+  width: number,
+  { bare = false }: RingOptions = {},
+): number {
   if (bare) return BARE_HEIGHT;
   if (width > 0 && width < COMPACT_WIDTH) return count <= FEW ? 318 : width < 340 ? 396 : 358;
   return count <= FEW ? 208 : 254;
@@ -82,7 +86,12 @@ const BARE_WIDTH = { few: 410, more: 470, many: 500, compact: 320, wide: 720 } a
 /** The least width (px) of a stage with tools. */
 const LEAST_WIDTH = 298;
 
-function hasRoom(count: number, width: number, height: number, { bare = false }: RingOptions): boolean {
+function hasRoom(
+  count: number,
+  width: number,
+  height: number,
+  { bare = false }: RingOptions,
+): boolean {
   if (!bare) return width >= LEAST_WIDTH && height >= leastClusterViewHeight(count, width);
   if (count >= MANY) return width >= BARE_WIDTH.many && height >= BARE_HEIGHT;
   if (height >= COMPACT_HEIGHT) return width >= BARE_WIDTH.compact;
@@ -94,10 +103,17 @@ const SCALE_STEP = 0.05;
 const SCALE_MIN = 0.5;
 
 /** The largest scale up to `most` at which the whole ring fits a place (px) that cannot be scrolled. */
-export function fittingScale(count: number, width: number, height: number, most: number, options: RingOptions = {}): number {
+export function fittingScale(
+  count: number,
+  width: number,
+  height: number,
+  most: number,
+  options: RingOptions = {},
+): number {
   for (let steps = Math.round(most / SCALE_STEP); steps * SCALE_STEP > SCALE_MIN; steps--) {
     const scale = Number((steps * SCALE_STEP).toFixed(2));
-    if (hasRoom(count, Math.floor(width / scale), Math.floor(height / scale), options)) return scale;
+    if (hasRoom(count, Math.floor(width / scale), Math.floor(height / scale), options))
+      return scale;
   }
   return SCALE_MIN;
 }
@@ -124,11 +140,17 @@ type MarginName = keyof typeof MARGIN;
 function marginOf(width: number, height: number, count: number, bare: boolean): MarginName {
   if (width < COMPACT_WIDTH && height >= COMPACT_HEIGHT) {
     if (count >= DENSE_FROM) return 'dense';
-    if (bare) return count >= CROWDED_FROM || (count > FEW && height < BARE_COMPACT_LINES_HEIGHT) ? 'bareCrowded' : 'bareCompact';
-    return count >= CROWDED_FROM || (width * height) / count < ROOM_FOR_LINES ? 'crowded' : 'compact';
+    if (bare)
+      return count >= CROWDED_FROM || (count > FEW && height < BARE_COMPACT_LINES_HEIGHT)
+        ? 'bareCrowded'
+        : 'bareCompact';
+    return count >= CROWDED_FROM || (width * height) / count < ROOM_FOR_LINES
+      ? 'crowded'
+      : 'compact';
   }
   const wideFrom = bare && count > FEW ? BARE_WIDTH.wide : COMPACT_WIDTH;
-  if (width >= wideFrom && height >= (count >= MANY ? FLAT_HEIGHT_MANY : FLAT_HEIGHT)) return 'wide';
+  if (width >= wideFrom && height >= (count >= MANY ? FLAT_HEIGHT_MANY : FLAT_HEIGHT))
+    return 'wide';
   if (bare) return width < BARE_WIDTH.few ? 'bareNarrow' : 'bare';
   if (width < COMPACT_WIDTH) return 'flatNarrow';
   return width < FLAT_TIGHT_WIDTH || height >= FLAT_HEIGHT ? 'flatTight' : 'flat';
@@ -159,16 +181,31 @@ export function ringAngle(at: number, count: number): number {
 }
 
 /** The point at an angle, `scale` radii from the middle of the ring. */
-export function ringPoint(ring: Pick<RingLayout, 'centre' | 'rx' | 'ry'>, angle: number, scale: number): Point {
-  return { x: round(ring.centre.x + ring.rx * scale * Math.sin(angle)), y: round(ring.centre.y - ring.ry * scale * Math.cos(angle)) };
+export function ringPoint(
+  ring: Pick<RingLayout, 'centre' | 'rx' | 'ry'>,
+  angle: number,
+  scale: number,
+): Point {
+  return {
+    x: round(ring.centre.x + ring.rx * scale * Math.sin(angle)),
+    y: round(ring.centre.y - ring.ry * scale * Math.cos(angle)),
+  };
 }
 
 /** Lays `count` members out on a stage of `width` × `height` px. */
-export function layOutRing(count: number, width: number, height: number, { bare = false }: RingOptions = {}): RingLayout {
+export function layOutRing(
+  count: number,
+  width: number,
+  height: number,
+  { bare = false }: RingOptions = {},
+): RingLayout {
   const layout = marginOf(width, height, count, bare);
   const tight = layout === 'crowded' || layout === 'bareCrowded' || layout === 'dense';
   const small = layout.startsWith('flat') && (width * height) / Math.max(1, count) < ROOM_FOR_LINES;
-  const crowded = tight || small || (bare && (count >= CROWDED_FROM || (height < BARE_LINES_HEIGHT && count > FEW)));
+  const crowded =
+    tight ||
+    small ||
+    (bare && (count >= CROWDED_FROM || (height < BARE_LINES_HEIGHT && count > FEW)));
   const compact = tight || layout === 'compact' || layout === 'bareCompact';
   const kind = { width, height, bare, compact, crowded, flat: !compact && layout !== 'wide' };
   const margin = MARGIN[layout];
@@ -182,14 +219,23 @@ export function layOutRing(count: number, width: number, height: number, { bare 
   const angles = Array.from({ length: count }, (_, at) => ringAngle(at, count));
   const widest = Math.max(...angles.map((angle) => Math.sin(angle)), 0.1);
   const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const free = { x: width - margin.left - margin.right - 2 * nodeRadius, y: height - margin.top - margin.bottom - 2 * nodeRadius };
+  const free = {
+    x: width - margin.left - margin.right - 2 * nodeRadius,
+    y: height - margin.top - margin.bottom - 2 * nodeRadius,
+  };
   const ry = Math.max(nodeRadius * 1.6, free.y / (1 + lowest));
   const rx = Math.max(nodeRadius * 1.8, Math.min(free.x / (2 * widest), ry * squeeze(ry)));
   // A wide stage keeps its room on the left for the clients, and centres the ring in the rest.
   const middle = margin.left + nodeRadius + free.x / 2;
   const centre = { x: round(middle), y: round(margin.top + nodeRadius + ry) };
   const ring = { centre, rx: round(rx), ry: round(Math.min(ry, rx * (compact ? 1.25 : 1.1))) };
-  const lifted = ring.ry < ry ? { ...ring, centre: { x: centre.x, y: round(centre.y + ((ry - ring.ry) * (lowest - 1)) / 2) } } : ring;
+  const lifted =
+    ring.ry < ry
+      ? {
+          ...ring,
+          centre: { x: centre.x, y: round(centre.y + ((ry - ring.ry) * (lowest - 1)) / 2) },
+        }
+      : ring;
   const members = angles.map((angle) => ringPoint(lifted, angle, 1));
   const apart = Math.min(
     ...members.map((a, at) => {

@@ -8,7 +8,10 @@ import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-vie
 export type StrokeMeaning =
   /** Two sides; `sides[0]` is the smaller one. */
   | { readonly type: 'partition'; readonly sides: readonly [readonly string[], readonly string[]] }
-  | { readonly type: 'links'; readonly links: readonly { readonly from: string; readonly to: string }[] }
+  | {
+      readonly type: 'links';
+      readonly links: readonly { readonly from: string; readonly to: string }[];
+    }
   | { readonly type: 'nothing' };
 
 /** Shorter strokes mean nothing, px. */
@@ -21,11 +24,16 @@ const FAR = 10_000;
 
 const lengthOf = (points: readonly Point[]): number =>
   points.reduce(
-    (sum, point, at) => sum + (at === 0 ? 0 : Math.hypot(point.x - (points[at - 1]?.x ?? 0), point.y - (points[at - 1]?.y ?? 0))),
+    (sum, point, at) =>
+      sum +
+      (at === 0
+        ? 0
+        : Math.hypot(point.x - (points[at - 1]?.x ?? 0), point.y - (points[at - 1]?.y ?? 0))),
     0,
   );
 
-const turn = (a: Point, b: Point, c: Point): number => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+const turn = (a: Point, b: Point, c: Point): number =>
+  (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
 function cross(a: Point, b: Point, c: Point, d: Point): boolean {
   // Half-open: a corner of the line that lies on the way belongs to one of its two pieces.
@@ -46,12 +54,18 @@ function extended(line: readonly Point[]): readonly Point[] {
 }
 
 /** On which side of the line each member stands. */
-function sidesOf(scene: ClusterViewScene, line: readonly Point[]): readonly [readonly string[], readonly string[]] {
+function sidesOf(
+  scene: ClusterViewScene,
+  line: readonly Point[],
+): readonly [readonly string[], readonly string[]] {
   const whole = extended(line);
   const [first, last] = [whole[0], whole.at(-1)];
   if (first === undefined || last === undefined) return [[], []];
   // Far away at a right angle to the line: off by a little, so that no corner is hit.
-  const away = { x: first.x / 2 + last.x / 2 - (last.y - first.y) * 3.01, y: first.y / 2 + last.y / 2 + (last.x - first.x) * 2.99 };
+  const away = {
+    x: first.x / 2 + last.x / 2 - (last.y - first.y) * 3.01,
+    y: first.y / 2 + last.y / 2 + (last.x - first.x) * 2.99,
+  };
   return split(scene, ({ place }) => crossings(place, away, whole) % 2 === 0);
 }
 
@@ -60,7 +74,9 @@ function split(
   isLeft: (shape: ClusterViewScene['members'][number]) => boolean,
 ): readonly [readonly string[], readonly string[]] {
   const left = scene.members.filter(isLeft).map(({ member }) => member.name);
-  const right = scene.members.map(({ member }) => member.name).filter((name) => !left.includes(name));
+  const right = scene.members
+    .map(({ member }) => member.name)
+    .filter((name) => !left.includes(name));
   return left.length <= right.length ? [left, right] : [right, left];
 }
 
@@ -72,14 +88,23 @@ export function readStroke(scene: ClusterViewScene, points: readonly Point[]): S
   const crossed = scene.links.filter((link) => crossings(link.a, link.b, points) % 2 === 1);
   if (Math.hypot(first.x - last.x, first.y - last.y) < CLOSED * length) {
     const loop = [...points, first];
-    const sides = split(scene, ({ place }) => crossings(place, { x: place.x + FAR, y: place.y + FAR * 0.013 }, loop) % 2 === 1);
+    const sides = split(
+      scene,
+      ({ place }) =>
+        crossings(place, { x: place.x + FAR, y: place.y + FAR * 0.013 }, loop) % 2 === 1,
+    );
     return sides[0].length === 0 ? { type: 'nothing' } : { type: 'partition', sides };
   }
   const sides = sidesOf(scene, points);
-  const between = scene.links.filter((link) => sides[0].includes(link.from) !== sides[0].includes(link.to));
+  const between = scene.links.filter(
+    (link) => sides[0].includes(link.from) !== sides[0].includes(link.to),
+  );
   const severed = between.filter((link) => crossed.includes(link));
-  if (sides[0].length > 0 && severed.length >= ENOUGH * between.length) return { type: 'partition', sides };
-  return crossed.length === 0 ? { type: 'nothing' } : { type: 'links', links: crossed.map(({ from, to }) => ({ from, to })) };
+  if (sides[0].length > 0 && severed.length >= ENOUGH * between.length)
+    return { type: 'partition', sides };
+  return crossed.length === 0
+    ? { type: 'nothing' }
+    : { type: 'links', links: crossed.map(({ from, to }) => ({ from, to })) };
 }
 
 /**
@@ -94,5 +119,7 @@ export function pulledLatency(distance: number): number {
 
 /** SVG path data of a stroke. */
 export function strokePath(points: readonly Point[]): string {
-  return points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`).join('');
+  return points
+    .map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`)
+    .join('');
 }

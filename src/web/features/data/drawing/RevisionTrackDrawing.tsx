@@ -8,19 +8,50 @@ import type { RevisionTrack } from '#web/features/data/drawing/revision-track.ts
 
 const r = (value: number): number => Math.round(value * 10) / 10;
 
-export function RevisionTrackDrawing({ track, label }: { readonly track: RevisionTrack; readonly label: string }): JSX.Element {
+export function RevisionTrackDrawing({
+  track,
+  label,
+}: {
+  readonly track: RevisionTrack;
+  readonly label: string;
+}): JSX.Element {
   const { width, height, compactedWidth, bars, x } = track;
   return (
-    <svg className="revision-track" viewBox={`0 0 ${width} ${height}`} width={width} height={height} role="img" aria-label={label}>
+    <svg
+      className="revision-track"
+      viewBox={`0 0 ${width} ${height}`}
+      width={width}
+      height={height}
+      role="img"
+      aria-label={label}
+    >
       <defs>
-        <pattern id="compacted-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <pattern
+          id="compacted-hatch"
+          width="6"
+          height="6"
+          patternUnits="userSpaceOnUse"
+          patternTransform="rotate(45)"
+        >
           <line className="compacted-line" x1="0" y1="0" x2="0" y2="6" />
         </pattern>
       </defs>
       {compactedWidth > 0 && (
         <g className="compacted">
-          <rect x="0" y="0" width={r(compactedWidth)} height={height} fill="url(#compacted-hatch)" />
-          <line className="compacted-edge" x1={r(compactedWidth)} y1="0" x2={r(compactedWidth)} y2={height} />
+          <rect
+            x="0"
+            y="0"
+            width={r(compactedWidth)}
+            height={height}
+            fill="url(#compacted-hatch)"
+          />
+          <line
+            className="compacted-edge"
+            x1={r(compactedWidth)}
+            y1="0"
+            x2={r(compactedWidth)}
+            y2={height}
+          />
         </g>
       )}
       {bars.map((bar) => (

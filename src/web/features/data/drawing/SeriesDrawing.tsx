@@ -15,9 +15,20 @@ function Frame({
   label,
   top,
   children,
-}: ChartProps & { readonly width: number; readonly height: number; readonly children: JSX.Element[] }): JSX.Element {
+}: ChartProps & {
+  readonly width: number;
+  readonly height: number;
+  readonly children: JSX.Element[];
+}): JSX.Element {
   return (
-    <svg className="series" viewBox={`0 0 ${width} ${height + 16}`} width={width} height={height + 16} role="img" aria-label={label}>
+    <svg
+      className="series"
+      viewBox={`0 0 ${width} ${height + 16}`}
+      width={width}
+      height={height + 16}
+      role="img"
+      aria-label={label}
+    >
       <text className="series-top" x="0" y="11">
         {top}
       </text>

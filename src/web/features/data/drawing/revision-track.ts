@@ -45,7 +45,14 @@ const BAR_MIN = 3;
 const BAR_MAX = 14;
 
 /** Pure geometry. Several revisions share a bar where there is no room for one each. */
-export function revisionTrack({ newest, compact, shown, marks, width, height }: TrackInput): RevisionTrack {
+export function revisionTrack({
+  newest,
+  compact,
+  shown,
+  marks,
+  width,
+  height,
+}: TrackInput): RevisionTrack {
   const span = Math.max(1, newest);
   const x = (revision: number): number => ((revision - 0.5) / span) * width;
   const perBar = Math.max(1, Math.ceil((span * BAR_MIN) / width));

@@ -41,7 +41,9 @@ const r = (value: number): number => Math.round(value * 10) / 10;
 
 export function stackChart({ values, slots, width, height }: SeriesInput): StackChart {
   const shown = values.slice(-slots);
-  const max = roundUp(Math.max(0, ...shown.map((one) => one.reduce((sum, value) => sum + value, 0))));
+  const max = roundUp(
+    Math.max(0, ...shown.map((one) => one.reduce((sum, value) => sum + value, 0))),
+  );
   const step = width / slots;
   const bars = shown.flatMap((one, i) => {
     let base = height;
@@ -49,7 +51,15 @@ export function stackChart({ values, slots, width, height }: SeriesInput): Stack
       if (value <= 0) return [];
       const tall = (value / max) * height;
       base -= tall;
-      return [{ x: r((slots - shown.length + i) * step), y: r(base), width: r(Math.max(1, step - 0.6)), height: r(tall), series }];
+      return [
+        {
+          x: r((slots - shown.length + i) * step),
+          y: r(base),
+          width: r(Math.max(1, step - 0.6)),
+          height: r(tall),
+          series,
+        },
+      ];
     });
   });
   return { width, height, max, bars };

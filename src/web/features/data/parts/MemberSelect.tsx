@@ -21,7 +21,12 @@ export function MemberSelect(): JSX.Element {
       >
         {members.map((member) => (
           <option key={member.name} value={member.name}>
-            {member.name} · {member.life === 'up' ? (member.learner ? words.members.learner : roles[member.role]) : lives[member.life]}
+            {member.name} ·{' '}
+            {member.life === 'up'
+              ? member.learner
+                ? words.members.learner
+                : roles[member.role]
+              : lives[member.life]}
           </option>
         ))}
       </select>

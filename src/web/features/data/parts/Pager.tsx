@@ -13,7 +13,10 @@ export interface Cursors<T> {
 
 /** @param list identifies the list: a different one starts at its first page */
 export function useCursors<T>(list = ''): Cursors<T> {
-  const [state, setState] = useState<{ readonly list: string; readonly trail: readonly T[] }>({ list, trail: [] });
+  const [state, setState] = useState<{ readonly list: string; readonly trail: readonly T[] }>({
+    list,
+    trail: [],
+  });
   if (state.list !== list) setState({ list, trail: [] });
   const { trail } = state;
   return {
@@ -32,7 +35,11 @@ interface PagerProps<T> {
   readonly children?: ReactNode;
 }
 
-export function Pager<T>({ cursors: { trail, setTrail }, next, children }: PagerProps<T>): JSX.Element | null {
+export function Pager<T>({
+  cursors: { trail, setTrail },
+  next,
+  children,
+}: PagerProps<T>): JSX.Element | null {
   const { pages } = useDataMessages();
   if (trail.length === 0 && next === undefined) return null;
   const button = (text: string, to: readonly T[] | undefined): JSX.Element => (

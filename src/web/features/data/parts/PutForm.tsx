@@ -5,7 +5,13 @@ import { putLine } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+  useLines,
+} from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 interface PutFormProps {
@@ -19,7 +25,12 @@ interface PutFormProps {
 
 const NEW = 'new';
 
-export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', onDone }: PutFormProps): JSX.Element {
+export function PutForm({
+  view,
+  known,
+  lease: firstLease = known?.lease ?? '',
+  onDone,
+}: PutFormProps): JSX.Element {
   const words = useDataMessages();
   const { shell } = useFlags();
   const member = useDataMember();
@@ -28,10 +39,13 @@ export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', o
   const [value, setValue] = useState(known?.value ?? '');
   const [lease, setLease] = useState(firstLease);
   const [ttl, setTtl] = useState('60');
-  const leases = useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ?? [];
+  const leases =
+    useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ??
+    [];
   const put = putLine(etcdctl, known?.key ?? utf8(key), utf8(value), lease === NEW ? '$ID' : lease);
   // A lease and its key in one line, as a script would do it.
-  const line = lease === NEW ? `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2) && ${put}` : put;
+  const line =
+    lease === NEW ? `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2) && ${put}` : put;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     run(line);
@@ -39,8 +53,14 @@ export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', o
   };
   const known16 = leases.map(({ id }) => id);
   return (
-    <form className="data-form" onSubmit={submit} aria-label={known === undefined ? words.keys.newKey : words.keys.edit}>
-      {known === undefined && <TextField label={words.keys.key} value={key} onChange={setKey} required />}
+    <form
+      className="data-form"
+      onSubmit={submit}
+      aria-label={known === undefined ? words.keys.newKey : words.keys.edit}
+    >
+      {known === undefined && (
+        <TextField label={words.keys.key} value={key} onChange={setKey} required />
+      )}
       <label className="field">
         <span>{words.keys.value}</span>
         <textarea
@@ -62,11 +82,15 @@ export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', o
             ['', words.keys.noLease],
             // Two commands, and what the first one prints.
             ...(shell ? [[NEW, words.keys.newLease] as const] : []),
-            ...[...new Set([...(firstLease === '' ? [] : [firstLease]), ...known16])].map((id) => [id, id] as const),
+            ...[...new Set([...(firstLease === '' ? [] : [firstLease]), ...known16])].map(
+              (id) => [id, id] as const,
+            ),
           ]}
           onChange={setLease}
         />
-        {lease === NEW && <TextField label={words.keys.ttl} value={ttl} onChange={setTtl} numeric required small />}
+        {lease === NEW && (
+          <TextField label={words.keys.ttl} value={ttl} onChange={setTtl} numeric required small />
+        )}
         <button type="submit" className="button button-strong">
           {words.keys.put}
         </button>

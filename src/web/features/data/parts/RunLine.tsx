@@ -10,7 +10,13 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 /** Characters of output that are shown. */
 const SHOWN_MAX = 4000;
 
-export function RunLine({ run, quiet = false }: { readonly run: RunState | undefined; readonly quiet?: boolean }): JSX.Element | null {
+export function RunLine({
+  run,
+  quiet = false,
+}: {
+  readonly run: RunState | undefined;
+  readonly quiet?: boolean;
+}): JSX.Element | null {
   const words = useDataMessages();
   const { stopRun } = useActions();
   if (run === undefined) return null;

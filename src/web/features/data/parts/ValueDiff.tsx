@@ -23,9 +23,11 @@ export function ValueDiff({
   const parts = useMemo(() => {
     const [old, now] = [before ?? new Uint8Array(0), after ?? new Uint8Array(0)];
     const isJson = prettyJson(old) !== undefined && prettyJson(now) !== undefined;
-    const text = (bytes: Uint8Array): string => (isJson ? (prettyJson(bytes) ?? '') : showBytes(bytes));
+    const text = (bytes: Uint8Array): string =>
+      isJson ? (prettyJson(bytes) ?? '') : showBytes(bytes);
     const [from, to] = [text(old), text(now)];
-    if (from.length + to.length > DIFF_MAX) return [{ value: to.slice(0, SHOWN_MAX), added: false, removed: false }];
+    if (from.length + to.length > DIFF_MAX)
+      return [{ value: to.slice(0, SHOWN_MAX), added: false, removed: false }];
     return diffWordsWithSpace(from, to);
   }, [before, after]);
   return (

@@ -20,7 +20,8 @@ function bytesOf(value: unknown): Bytes {
 
 /** etcdctl prints 64-bit lease IDs as numbers, which `JSON.parse` would round. */
 const quoteLeaseIds = (json: string): string => json.replaceAll(/"lease":(-?\d+)/g, '"lease":"$1"');
-const leaseOf = (value: unknown): string => (typeof value === 'string' && value !== '0' ? BigInt(value).toString(16) : '');
+const leaseOf = (value: unknown): string =>
+  typeof value === 'string' && value !== '0' ? BigInt(value).toString(16) : '';
 
 /** Undefined if it is not such an answer. */
 export function parseQuorumRead(output: string): QuorumRead | undefined {

@@ -27,7 +27,10 @@ const queryId = (query: DataQuery | undefined): string =>
   query === undefined
     ? ''
     : Object.entries(query)
-        .map(([name, value]) => `${name}=${value instanceof Uint8Array ? byteId(value) : String(value)}`)
+        .map(
+          ([name, value]) =>
+            `${name}=${value instanceof Uint8Array ? byteId(value) : String(value)}`,
+        )
         .join('\n');
 
 /**
@@ -41,14 +44,24 @@ type Follows = 'store' | 'time' | number;
  * @param id identifies the subject: results for a different one are not returned
  * @param detail repeats the read when it changes, but keeps the previous result meanwhile
  */
-export function useLive<T>(id: string, read: (() => Promise<T>) | undefined, follows: Follows, detail = 0): T | undefined {
+export function useLive<T>(
+  id: string,
+  read: (() => Promise<T>) | undefined,
+  follows: Follows,
+  detail = 0,
+): T | undefined {
   const { source } = usePage().playground;
   const [result, setResult] = useState<{ readonly id: string; readonly value: T }>();
   const isActive = read !== undefined;
   const version = useAppState(({ frame }) => {
     if (frame === undefined || !isActive) return '';
-    const members = frame.members.map((m) => `${m.compactRevision}.${m.life}.${m.incarnation}`).join(' ');
-    const changes = typeof follows === 'number' ? follows : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
+    const members = frame.members
+      .map((m) => `${m.compactRevision}.${m.life}.${m.incarnation}`)
+      .join(' ');
+    const changes =
+      typeof follows === 'number'
+        ? follows
+        : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
     return `${frame.run.generation} ${frame.looking} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
   });
   const latest = useRef({ id, read, wanted: '', busy: false, askedAt: 0 });
@@ -72,7 +85,8 @@ export function useLive<T>(id: string, read: (() => Promise<T>) | undefined, fol
         .catch(() => undefined) // The engine's failure has its own banner.
         .finally(() => {
           state.busy = false;
-          if (state.wanted !== wanted) setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
+          if (state.wanted !== wanted)
+            setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
         });
     };
     const timer = setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
@@ -84,9 +98,16 @@ export function useLive<T>(id: string, read: (() => Promise<T>) | undefined, fol
 }
 
 /** Returns the newest answer to a query, or undefined before the first. */
-export function useData<Q extends DataQuery>(query: Q | undefined, follows: Follows = 'store'): AnswerTo<Q> | undefined {
+export function useData<Q extends DataQuery>(
+  query: Q | undefined,
+  follows: Follows = 'store',
+): AnswerTo<Q> | undefined {
   const { source } = usePage().playground;
-  return useLive(queryId(query), query === undefined ? undefined : () => source.ask(query), follows);
+  return useLive(
+    queryId(query),
+    query === undefined ? undefined : () => source.ask(query),
+    follows,
+  );
 }
 
 /** What the source of the views can do beyond etcd's own calls. */
@@ -97,11 +118,17 @@ export function useFlags(): DataFlags {
 /** The member whose answers are shown and to whom lines go; undefined before there is a frame. */
 export function useDataMember(): MemberView | undefined {
   return useAppState(({ frame, data, selected }) => {
-    const find = (name: string | undefined): MemberView | undefined => frame?.members.find((member) => member.name === name);
+    const find = (name: string | undefined): MemberView | undefined =>
+      frame?.members.find((member) => member.name === name);
     const leader = frame?.headline.type === 'leader' ? frame.headline.leader : undefined;
     // A member that is selected because it died has nothing to say; one that was asked for is shown for all that.
     const chosen = find(selectedMember(selected));
-    return find(data.member) ?? (chosen?.life === 'up' ? chosen : undefined) ?? find(leader) ?? frame?.members[0];
+    return (
+      find(data.member) ??
+      (chosen?.life === 'up' ? chosen : undefined) ??
+      find(leader) ??
+      frame?.members[0]
+    );
   });
 }
 
@@ -119,5 +146,9 @@ export function useLines(view: DataView): Lines {
   const { runLine } = useActions();
   const last = useAppState(({ data }) => lastRun(data, view));
   const url = member?.clientUrl ?? '';
-  return { etcdctl: (...words) => etcdctlLine(url, words), run: (line) => runLine(view, line), last };
+  return {
+    etcdctl: (...words) => etcdctlLine(url, words),
+    run: (line) => runLine(view, line),
+    last,
+  };
 }

@@ -8,7 +8,13 @@ import { concatBytes, type Bytes } from '#base/bytes.ts';
 import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { prefixRange, typedBytes } from '#protocol/data/key-range.ts';
 import { useFlags } from '#web/features/data/parts/use-data.ts';
-import { useKeyPages, useKeyScan, useSettled, type KeyPages, type Scanner } from '#web/features/data/parts/use-keys.ts';
+import {
+  useKeyPages,
+  useKeyScan,
+  useSettled,
+  type KeyPages,
+  type Scanner,
+} from '#web/features/data/parts/use-keys.ts';
 
 /** Keys per page. A real cluster sends the page again whenever its revision changes. */
 const REAL_PAGE = 500;
@@ -30,7 +36,11 @@ interface KeySearch {
   readonly scanner: Scanner | undefined;
 }
 
-export function useKeySearch(typedPrefix: string, typedSearch: string, mayScan: boolean): KeySearch {
+export function useKeySearch(
+  typedPrefix: string,
+  typedSearch: string,
+  mayScan: boolean,
+): KeySearch {
   const { internals } = useFlags();
   const pageSize = internals ? SIMULATED_PAGE : REAL_PAGE;
   const delay = internals ? 0 : TYPING_MS;
@@ -43,6 +53,20 @@ export function useKeySearch(typedPrefix: string, typedSearch: string, mayScan: 
   const searchesServer = search !== '' && (isPartial || isDenied);
   const available = useKeyScan(prefixRange(prefix), needle);
   const scanner = searchesServer && !isDenied && mayScan ? available : undefined;
-  const matching = useKeyPages(prefixRange(concatBytes([prefix, needle])), pageSize, 0, searchesServer && scanner?.scan === undefined);
-  return { search, needle, pageSize, unsearched: all.page, isPartial, searchesServer, pages: searchesServer ? matching : all, scanner };
+  const matching = useKeyPages(
+    prefixRange(concatBytes([prefix, needle])),
+    pageSize,
+    0,
+    searchesServer && scanner?.scan === undefined,
+  );
+  return {
+    search,
+    needle,
+    pageSize,
+    unsearched: all.page,
+    isPartial,
+    searchesServer,
+    pages: searchesServer ? matching : all,
+    scanner,
+  };
 }

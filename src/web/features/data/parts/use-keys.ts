@@ -3,7 +3,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { EMPTY_BYTES, toHex, type Bytes } from '#base/bytes.ts';
 import type { KeyRange, RangeAnswer, RangeQuery, StoredKey } from '#protocol/data/data.ts';
-import { newScan, readPage, scanBatch, type KeyPage, type KeyScan } from '#protocol/data/key-pages.ts';
+import {
+  newScan,
+  readPage,
+  scanBatch,
+  type KeyPage,
+  type KeyScan,
+} from '#protocol/data/key-pages.ts';
 import { useCursors, type Cursors } from '#web/features/data/parts/Pager.tsx';
 import { useData, useDataMember, useFlags, useLive } from '#web/features/data/parts/use-data.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
@@ -32,13 +38,22 @@ export function useSettled<T>(value: T, millis: number, initial: T = value): T {
 /** Returns the key with its value, which is fetched if the listing omitted it, and again only when the key changes. */
 export function useValue(stored: StoredKey, revision = 0, needsWhole = false): StoredKey {
   const member = useDataMember()?.name;
-  const isMissing = stored.isValueOmitted === true || (needsWhole && stored.value.length < stored.size);
+  const isMissing =
+    stored.isValueOmitted === true || (needsWhole && stored.value.length < stored.size);
   const isDue = useSettled(true, isMissing && !needsWhole ? VALUE_DELAY_MS : 0, false);
   const { source } = usePage().playground;
   const answer = useLive(
     `${member} ${toHex(stored.key)}`,
     isMissing && isDue && member !== undefined
-      ? () => source.ask({ type: 'range', member, key: stored.key, rangeEnd: EMPTY_BYTES, revision, limit: 1 })
+      ? () =>
+          source.ask({
+            type: 'range',
+            member,
+            key: stored.key,
+            rangeEnd: EMPTY_BYTES,
+            revision,
+            limit: 1,
+          })
       : undefined,
     stored.modRevision,
   );
@@ -51,7 +66,15 @@ export function useCurrentKey(key: Bytes | undefined): StoredKey | null | undefi
   const answer = useData(
     key === undefined || member === undefined
       ? undefined
-      : { type: 'range', member, key, rangeEnd: EMPTY_BYTES, revision: 0, limit: 1, keysOnly: true },
+      : {
+          type: 'range',
+          member,
+          key,
+          rangeEnd: EMPTY_BYTES,
+          revision: 0,
+          limit: 1,
+          keysOnly: true,
+        },
   );
   return answer === undefined || answer.error !== undefined ? undefined : (answer.keys[0] ?? null);
 }
@@ -65,7 +88,12 @@ export interface KeyPages {
 }
 
 /** Pages through a range. Nothing is read while `isActive` is false. */
-export function useKeyPages({ key, rangeEnd }: KeyRange, limit: number, revision = 0, isActive = true): KeyPages {
+export function useKeyPages(
+  { key, rangeEnd }: KeyRange,
+  limit: number,
+  revision = 0,
+  isActive = true,
+): KeyPages {
   const { source } = usePage().playground;
   const { internals } = useFlags();
   const member = useDataMember()?.name;
@@ -77,11 +105,20 @@ export function useKeyPages({ key, rangeEnd }: KeyRange, limit: number, revision
   const read = async (name: string): Promise<KeyPage> => {
     // Counting costs a simulated cluster nothing.
     const previous = !internals && known.current?.id === id ? known.current.page : undefined;
-    const page = await readPage((query) => source.ask(query), { type: 'range', member: name, ...range, revision, limit }, previous);
+    const page = await readPage(
+      (query) => source.ask(query),
+      { type: 'range', member: name, ...range, revision, limit },
+      previous,
+    );
     if (page.error === undefined) known.current = { id, page };
     return page;
   };
-  const page = useLive(id, isActive && member !== undefined ? () => read(member) : undefined, 'store', revision);
+  const page = useLive(
+    id,
+    isActive && member !== undefined ? () => read(member) : undefined,
+    'store',
+    revision,
+  );
   const recount = (): void => {
     setRecounts(recounts + 1);
   };
@@ -101,7 +138,11 @@ export function useKeyScan({ key, rangeEnd }: KeyRange, part: Bytes): Scanner {
   const { source } = usePage().playground;
   const member = useDataMember()?.name ?? '';
   const id = [key, rangeEnd, part].map(toHex).join(' ');
-  const [state, setState] = useState<{ readonly id: string; readonly scan: KeyScan; readonly isRunning: boolean }>();
+  const [state, setState] = useState<{
+    readonly id: string;
+    readonly scan: KeyScan;
+    readonly isRunning: boolean;
+  }>();
   if (state !== undefined && state.id !== id) setState(undefined);
   const running = useRef<AbortController>(undefined);
   useEffect(() => () => running.current?.abort(), [id]);
@@ -112,8 +153,13 @@ export function useKeyScan({ key, rangeEnd }: KeyRange, part: Bytes): Scanner {
       setState({ id, scan, isRunning });
       if (!isRunning) return;
       const before = scan;
-      scan = await scanBatch(ask, { member, rangeEnd }, part, scan).catch((error: unknown) => ({ ...before, error: String(error) }));
-      const isEnough = scan.scanned - start.scanned >= SCANNED_PER_RUN || scan.matches.length - start.matches.length >= MATCHES_PER_RUN;
+      scan = await scanBatch(ask, { member, rangeEnd }, part, scan).catch((error: unknown) => ({
+        ...before,
+        error: String(error),
+      }));
+      const isEnough =
+        scan.scanned - start.scanned >= SCANNED_PER_RUN ||
+        scan.matches.length - start.matches.length >= MATCHES_PER_RUN;
       isRunning = scan.next !== undefined && scan.error === undefined && !isEnough;
     }
   };

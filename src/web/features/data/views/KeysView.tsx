@@ -31,7 +31,9 @@ const rowId = ({ key }: StoredKey): string => `k${toHex(key)}`;
 /** Returns the arguments of an `etcdctl get` that reads a range. */
 function getArguments({ key, rangeEnd }: KeyRange, flags: readonly string[]): readonly string[] {
   if (!isOpenEnd(rangeEnd)) return [...flags, '--', shellWord(key), shellWord(rangeEnd)];
-  return equalBytes(key, rangeEnd) ? ["''", '--prefix', ...flags] : ['--from-key', ...flags, '--', shellWord(key)];
+  return equalBytes(key, rangeEnd)
+    ? ["''", '--prefix', ...flags]
+    : ['--from-key', ...flags, '--', shellWord(key)];
 }
 
 interface RowOptions {
@@ -51,7 +53,11 @@ function useRows(
     const names = keys.map(({ key }) => showBytes(key));
     const edges = [...(hasPrevious ? names.slice(0, 1) : []), ...(hasNext ? names.slice(-1) : [])];
     const made = isTree
-      ? treeRows(names, (path) => toggled.get(path) ?? (names.length <= OPEN_UP_TO || isExpanded), edges)
+      ? treeRows(
+          names,
+          (path) => toggled.get(path) ?? (names.length <= OPEN_UP_TO || isExpanded),
+          edges,
+        )
       : listRows(names);
     return made.map((row) => {
       const stored = row.index === undefined ? undefined : keys[row.index];
@@ -64,10 +70,21 @@ function useRows(
   return [rows, toggle];
 }
 
-function LayoutSwitch({ isTree, onChange }: { readonly isTree: boolean; readonly onChange: (isTree: boolean) => void }): JSX.Element {
+function LayoutSwitch({
+  isTree,
+  onChange,
+}: {
+  readonly isTree: boolean;
+  readonly onChange: (isTree: boolean) => void;
+}): JSX.Element {
   const words = useDataMessages();
   return (
-    <div className="segment" role="group" aria-label={words.keys.names} title={words.keys.treeExplained}>
+    <div
+      className="segment"
+      role="group"
+      aria-label={words.keys.names}
+      title={words.keys.treeExplained}
+    >
       {[true, false].map((tree) => (
         <button
           key={String(tree)}
@@ -97,16 +114,15 @@ export function KeysView(): JSX.Element {
   const [selected, setSelected] = useState<StoredKey>();
   const [isNew, setNew] = useState(false);
   const isQuorum = reading === 'linearizable';
-  const { search, needle, pageSize, unsearched, isPartial, searchesServer, pages, scanner } = useKeySearch(
-    typedPrefix,
-    typedSearch,
-    !isQuorum,
-  );
+  const { search, needle, pageSize, unsearched, isPartial, searchesServer, pages, scanner } =
+    useKeySearch(typedPrefix, typedSearch, !isQuorum);
   const scan = scanner?.scan;
   const { page } = pages;
   const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
 
-  const quorumRun = useAppState(({ data }) => data.runs.find((one) => one.id === asked.id && asked.range === rangeId));
+  const quorumRun = useAppState(({ data }) =>
+    data.runs.find((one) => one.id === asked.id && asked.range === rangeId),
+  );
   const confirmed = useMemo(
     () =>
       quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0
@@ -114,27 +130,43 @@ export function KeysView(): JSX.Element {
         : parseQuorumRead(outputText(quorumRun.output)),
     [quorumRun],
   );
-  const confirmedKeys = useMemo(() => confirmed?.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })), [confirmed, internals]);
-  const listed = isQuorum ? confirmedKeys : (scan?.matches ?? (page?.error === undefined ? page?.keys : undefined));
+  const confirmedKeys = useMemo(
+    () => confirmed?.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })),
+    [confirmed, internals],
+  );
+  const listed = isQuorum
+    ? confirmedKeys
+    : (scan?.matches ?? (page?.error === undefined ? page?.keys : undefined));
   const keys = useMemo(
-    () => (needle.length === 0 ? listed : listed?.filter(({ key }) => includesBytes(key, needle))) ?? NONE,
+    () =>
+      (needle.length === 0 ? listed : listed?.filter(({ key }) => includesBytes(key, needle))) ??
+      NONE,
     [listed, needle],
   );
   const hasPrevious = pages.cursors.current !== undefined;
   const hasNext = (scan ?? page)?.next !== undefined;
   const isNarrowed = search !== '' || typedPrefix !== '';
-  const [rows, toggle] = useRows(keys, { isTree, isExpanded: isNarrowed || hasPrevious, hasPrevious, hasNext });
+  const [rows, toggle] = useRows(keys, {
+    isTree,
+    isExpanded: isNarrowed || hasPrevious,
+    hasPrevious,
+    hasNext,
+  });
   const askQuorum = (): void => {
     const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
     setAsked({ id: run(etcdctl('get', ...getArguments(pages.range, flags))), range: rangeId });
   };
   const revision = isQuorum ? (confirmed?.revision ?? 0) : 0;
   const current = useCurrentKey(selected?.key);
-  const confirmedKey = isQuorum && selected !== undefined ? keys.find(({ key }) => equalBytes(key, selected.key)) : undefined;
+  const confirmedKey =
+    isQuorum && selected !== undefined
+      ? keys.find(({ key }) => equalBytes(key, selected.key))
+      : undefined;
   const chosen = confirmedKey ?? current ?? selected;
   const shownRun = last !== undefined && last.id === asked.id ? undefined : last;
   const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
-  const emptyText = isNarrowed && !hasPrevious && !hasNext ? words.keys.noMatch : words.keys.emptyPage;
+  const emptyText =
+    isNarrowed && !hasPrevious && !hasNext ? words.keys.noMatch : words.keys.emptyPage;
   return (
     <div className="data-view">
       <div className="fields fields-wrap fields-asked">
@@ -166,7 +198,12 @@ export function KeysView(): JSX.Element {
               </span>
             )}
           </p>
-          <button type="button" className="button" disabled={quorumRun?.output.busy === true} onClick={askQuorum}>
+          <button
+            type="button"
+            className="button"
+            disabled={quorumRun?.output.busy === true}
+            onClick={askQuorum}
+          >
             {words.keys.readAgain}
           </button>
         </div>
@@ -205,7 +242,9 @@ export function KeysView(): JSX.Element {
       {scanner !== undefined && <ScanControls scanner={scanner} text={search} />}
       {!isQuorum && page !== undefined && page.error === undefined && (
         <p className="quiet" role="status">
-          {search === '' || (searchesServer && (hasPrevious || hasNext)) ? countText(page, pages, words) : words.keys.found(keys.length)}
+          {search === '' || (searchesServer && (hasPrevious || hasNext))
+            ? countText(page, pages, words)
+            : words.keys.found(keys.length)}
         </p>
       )}
       {scan === undefined && <KeyPager pages={pages} />}
@@ -226,7 +265,11 @@ export function KeysView(): JSX.Element {
         />
       ) : (
         listed !== undefined &&
-        scan === undefined && <p className="empty">{isStoreEmpty ? (writes ? words.keys.empty : words.keys.none) : emptyText}</p>
+        scan === undefined && (
+          <p className="empty">
+            {isStoreEmpty ? (writes ? words.keys.empty : words.keys.none) : emptyText}
+          </p>
+        )
       )}
       {writes && isStoreEmpty && !isNew && !isQuorum && (
         <button

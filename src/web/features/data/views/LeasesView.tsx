@@ -9,7 +9,13 @@ import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+  useLines,
+} from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -17,25 +23,46 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 const MICROS = 1_000_000;
 
 /** How much is left, as a bar and in words; the words change with the tenth of a second. */
-function Countdown({ lease }: { readonly lease: LeaseRow & { readonly expiresAt: number } }): JSX.Element {
+function Countdown({
+  lease,
+}: {
+  readonly lease: LeaseRow & { readonly expiresAt: number };
+}): JSX.Element {
   const words = useDataMessages();
   const now = useNow(true);
   const left = Math.max(0, lease.expiresAt - now);
-  const text = left === 0 ? words.leases.due : `${words.leases.left((left / MICROS).toFixed(1))} ${words.leases.ofTtl(lease.ttl)}`;
+  const text =
+    left === 0
+      ? words.leases.due
+      : `${words.leases.left((left / MICROS).toFixed(1))} ${words.leases.ofTtl(lease.ttl)}`;
   return (
     <div className="countdown">
-      <meter value={Math.min(left, lease.ttl * MICROS)} max={lease.ttl * MICROS} aria-label={`${words.leases.id} ${lease.id}`} />
+      <meter
+        value={Math.min(left, lease.ttl * MICROS)}
+        max={lease.ttl * MICROS}
+        aria-label={`${words.leases.id} ${lease.id}`}
+      />
       <span className="mono">{text}</span>
     </div>
   );
 }
 
-function Lease({ lease, onPut }: { readonly lease: LeaseRow; readonly onPut: () => void }): JSX.Element {
+function Lease({
+  lease,
+  onPut,
+}: {
+  readonly lease: LeaseRow;
+  readonly onPut: () => void;
+}): JSX.Element {
   const words = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useLines('leases');
-  const button = (text: string, line: string, what: (line: string) => unknown = run): JSX.Element => (
+  const button = (
+    text: string,
+    line: string,
+    what: (line: string) => unknown = run,
+  ): JSX.Element => (
     <button
       type="button"
       className="button"
@@ -52,22 +79,36 @@ function Lease({ lease, onPut }: { readonly lease: LeaseRow; readonly onPut: () 
     <li className="lease">
       <div className="watcher-head">
         <strong className="mono">{lease.id}</strong>
-        <span className="quiet">{lease.keyCount === undefined ? words.leases.keysUnknown : words.leases.keys(lease.keyCount)}</span>
+        <span className="quiet">
+          {lease.keyCount === undefined
+            ? words.leases.keysUnknown
+            : words.leases.keys(lease.keyCount)}
+        </span>
       </div>
       {lease.expiresAt === undefined ? (
         <p className="quiet">{words.leases.granted(lease.ttl)}</p>
       ) : (
         <Countdown lease={{ ...lease, expiresAt: lease.expiresAt }} />
       )}
-      {lease.keys.length > 0 && <p className="mono lease-keys">{lease.keys.map(showBytes).join('  ')}</p>}
-      {(lease.keyCount ?? 0) > lease.keys.length && <p className="quiet">{words.leases.someKeys(lease.keys.length)}</p>}
+      {lease.keys.length > 0 && (
+        <p className="mono lease-keys">{lease.keys.map(showBytes).join('  ')}</p>
+      )}
+      {(lease.keyCount ?? 0) > lease.keys.length && (
+        <p className="quiet">{words.leases.someKeys(lease.keys.length)}</p>
+      )}
       {writes && (
         <div className="choice">
           {button(words.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
-          {shell && button(words.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
+          {shell &&
+            button(words.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
           {button(words.leases.ask, etcdctl('lease', 'timetolive', lease.id, '--keys'))}
           {button(words.leases.revoke, etcdctl('lease', 'revoke', lease.id))}
-          <button type="button" className="button" aria-label={words.leases.label(words.leases.putKey, lease.id)} onClick={onPut}>
+          <button
+            type="button"
+            className="button"
+            aria-label={words.leases.label(words.leases.putKey, lease.id)}
+            onClick={onPut}
+          >
             {words.leases.putKey}
           </button>
         </div>
@@ -81,13 +122,17 @@ export function LeasesView(): JSX.Element {
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useLines('leases');
-  const leader = useAppState(({ frame }) => (frame?.headline.type === 'leader' ? frame.headline.leader : ''));
+  const leader = useAppState(({ frame }) =>
+    frame?.headline.type === 'leader' ? frame.headline.leader : '',
+  );
   const [ttl, setTtl] = useState('30');
   const [putting, setPutting] = useState<string>();
   const cursors = useCursors<number>();
   const [asked, setAsked] = useState(Date.now);
   const answer = useData(
-    member === undefined ? undefined : { type: 'leases', member: member.name, offset: cursors.current ?? 0, asked },
+    member === undefined
+      ? undefined
+      : { type: 'leases', member: member.name, offset: cursors.current ?? 0, asked },
     'time',
   );
   const line = etcdctl('lease', 'grant', ttl);
@@ -109,7 +154,9 @@ export function LeasesView(): JSX.Element {
             : words.leases.notCounting(answer.member, leader === answer.member ? '' : leader)}
         </p>
       )}
-      {answer?.error === undefined && answer?.count === 0 && <p className="empty">{writes ? words.leases.none : words.leases.noneThere}</p>}
+      {answer?.error === undefined && answer?.count === 0 && (
+        <p className="empty">{writes ? words.leases.none : words.leases.noneThere}</p>
+      )}
       {answer?.count !== undefined && answer.count > answer.leases.length && (
         <p className="quiet">{words.leases.some(answer.leases.length, answer.count)}</p>
       )}
@@ -153,7 +200,14 @@ export function LeasesView(): JSX.Element {
         <Fold title={words.leases.add} open={answer?.leases.length === 0}>
           <form className="data-form" onSubmit={submit} aria-label={words.leases.grant}>
             <div className="fields fields-wrap">
-              <TextField label={words.leases.ttl} value={ttl} onChange={setTtl} numeric required small />
+              <TextField
+                label={words.leases.ttl}
+                value={ttl}
+                onChange={setTtl}
+                numeric
+                required
+                small
+              />
               <button type="submit" className="button button-strong">
                 {words.leases.grant}
               </button>

@@ -3,7 +3,12 @@
 import type { JSX, SubmitEvent } from 'react';
 import { Fold } from '#web/features/data/parts/Fold.tsx';
 import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
-import { LOAD_PRESETS, LoadForm, loadLine, type LoadSettings } from '#web/features/data/LoadSettings.tsx';
+import {
+  LOAD_PRESETS,
+  LoadForm,
+  loadLine,
+  type LoadSettings,
+} from '#web/features/data/LoadSettings.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useData, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
 import { keptState } from '#web/features/data/parts/use-kept.ts';
@@ -38,7 +43,11 @@ export function LoadView(): JSX.Element {
           {words.load.stop}
         </button>
         <span role="status" className="quiet">
-          {traffic?.state === 'running' ? words.load.running : traffic?.state === 'stopped' ? words.load.stopped : ''}
+          {traffic?.state === 'running'
+            ? words.load.running
+            : traffic?.state === 'stopped'
+              ? words.load.stopped
+              : ''}
         </span>
       </div>
       {last !== undefined && last.output.code !== 0 && <RunLine run={last} />}

@@ -9,7 +9,13 @@ import { AddMember } from '#web/features/data/AddMember.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { sizeText } from '#web/shared/text/size-text.ts';
-import { useData, useDataMember, useDataMessages, useLines, useFlags } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useLines,
+  useFlags,
+} from '#web/features/data/parts/use-data.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const FIRST_PEER_PORT = 2380;
@@ -24,22 +30,37 @@ function numberOf(row: ClusterRow): number {
 }
 
 const nameOf = (row: ClusterRow): string => (row.name === '' ? `etcd-${numberOf(row)}` : row.name);
-const peerUrlOf = (number: number): string => `http://127.0.0.1:${FIRST_PEER_PORT + (number - 1) * PORTS_APART}`;
+const peerUrlOf = (number: number): string =>
+  `http://127.0.0.1:${FIRST_PEER_PORT + (number - 1) * PORTS_APART}`;
 
-function Badge({ row, leader }: { readonly row: ClusterRow; readonly leader: string }): JSX.Element {
+function Badge({
+  row,
+  leader,
+}: {
+  readonly row: ClusterRow;
+  readonly leader: string;
+}): JSX.Element {
   const words = useDataMessages();
   const { internals } = useFlags();
   const { members } = words;
   const silent = internals ? members.down : members.silent;
   const isLeader = row.name !== '' && row.name === leader;
-  const text = !row.isMember ? members.outside : isLeader ? members.leader : row.isLearner ? members.learner : members.voter;
+  const text = !row.isMember
+    ? members.outside
+    : isLeader
+      ? members.leader
+      : row.isLearner
+        ? members.learner
+        : members.voter;
   return (
     <>
       <span className={`badge${isLeader ? ' badge-leader' : ''}`}>
         {isLeader && <span aria-hidden="true">♛ </span>}
         {text}
       </span>
-      {row.status === undefined && <span className="badge badge-down">{row.name === '' ? members.unstarted : silent}</span>}
+      {row.status === undefined && (
+        <span className="badge badge-down">{row.name === '' ? members.unstarted : silent}</span>
+      )}
     </>
   );
 }
@@ -53,7 +74,9 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
   const words = useDataMessages();
   const { writes, internals } = useFlags();
   const { etcdctl, run } = useLines('members');
-  const leaderUrl = useAppState(({ frame }) => frame?.members.find((member) => member.name === cluster.leader)?.clientUrl);
+  const leaderUrl = useAppState(
+    ({ frame }) => frame?.members.find((member) => member.name === cluster.leader)?.clientUrl,
+  );
   const [sure, setSure] = useState(false);
   const name = internals ? nameOf(row) : row.name || row.id;
   const { status } = row;
@@ -67,8 +90,8 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
       </div>
       {status !== undefined && (
         <p className="quiet mono member-figures">
-          {words.members.term} {status.term} · {words.members.index} {status.lastIndex} · {words.members.db} {sizeText(status.dbSize)} ·{' '}
-          {status.version}
+          {words.members.term} {status.term} · {words.members.index} {status.lastIndex} ·{' '}
+          {words.members.db} {sizeText(status.dbSize)} · {status.version}
         </p>
       )}
       <p className="quiet mono member-figures">
@@ -78,18 +101,21 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
       </p>
       {writes && row.isMember && (
         <div className="choice">
-          {!row.isLearner && name !== cluster.leader && status !== undefined && leaderUrl !== undefined && (
-            <button
-              type="button"
-              className="button"
-              aria-label={words.members.leadLabel(name)}
-              onClick={() => {
-                run(etcdctlLine(leaderUrl, ['move-leader', row.id]));
-              }}
-            >
-              {words.members.lead}
-            </button>
-          )}
+          {!row.isLearner &&
+            name !== cluster.leader &&
+            status !== undefined &&
+            leaderUrl !== undefined && (
+              <button
+                type="button"
+                className="button"
+                aria-label={words.members.leadLabel(name)}
+                onClick={() => {
+                  run(etcdctlLine(leaderUrl, ['move-leader', row.id]));
+                }}
+              >
+                {words.members.lead}
+              </button>
+            )}
           <button
             type="button"
             className="button"
@@ -167,7 +193,11 @@ export function Wizard({ cluster }: { readonly cluster: ClusterAnswer }): JSX.El
               <span>{words.members.progress}</span>
               <progress value={match} max={Math.max(1, cluster.lastIndex)} />
             </label>
-            <p role="status">{isCaughtUp ? words.members.caughtUp : words.members.catching(match, cluster.lastIndex)}</p>
+            <p role="status">
+              {isCaughtUp
+                ? words.members.caughtUp
+                : words.members.catching(match, cluster.lastIndex)}
+            </p>
           </>
         )}
         <p className="quiet">{words.members.promoteExplained}</p>
@@ -196,7 +226,9 @@ export function Wizard({ cluster }: { readonly cluster: ClusterAnswer }): JSX.El
       >
         {words.members.add(next)}
       </button>
-      <p className="quiet">{words.members.addVoterExplained(Math.floor((cluster.voters + 1) / 2) + 1)}</p>
+      <p className="quiet">
+        {words.members.addVoterExplained(Math.floor((cluster.voters + 1) / 2) + 1)}
+      </p>
       <button
         type="button"
         className="button"
@@ -215,7 +247,10 @@ export function MembersView(): JSX.Element {
   const { writes, faults } = useFlags();
   const member = useDataMember();
   const { last } = useLines('members');
-  const cluster = useData(member === undefined ? undefined : { type: 'cluster', member: member.name }, 'time');
+  const cluster = useData(
+    member === undefined ? undefined : { type: 'cluster', member: member.name },
+    'time',
+  );
   return (
     <div className="data-view scroll">
       <div className="fields">
@@ -225,7 +260,8 @@ export function MembersView(): JSX.Element {
       {cluster !== undefined && cluster.error === undefined && (
         <>
           <p>
-            {words.members.explained(cluster.voters, cluster.quorum)} <span className="quiet">{words.members.asked(cluster.member)}</span>
+            {words.members.explained(cluster.voters, cluster.quorum)}{' '}
+            <span className="quiet">{words.members.asked(cluster.member)}</span>
           </p>
           <RunLine run={last} quiet={faults} />
           {writes && (

@@ -10,7 +10,14 @@ import { countText, KeyPager, Permissions } from '#web/features/data/KeyPaging.t
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataMessages, useFlags, useLines, useLive } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+  useLines,
+  useLive,
+} from '#web/features/data/parts/use-data.ts';
 import { useKeyPages } from '#web/features/data/parts/use-keys.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
@@ -29,7 +36,11 @@ function marksOf(changes: readonly StoredChange[]): readonly RevisionMark[] {
   const byRevision = new Map<number, RevisionMark>();
   for (const { modRevision: revision, tombstone } of changes) {
     const old = byRevision.get(revision);
-    byRevision.set(revision, { revision, keys: (old?.keys ?? 0) + 1, deletes: (old?.deletes ?? false) || tombstone });
+    byRevision.set(revision, {
+      revision,
+      keys: (old?.keys ?? 0) + 1,
+      deletes: (old?.deletes ?? false) || tombstone,
+    });
   }
   return [...byRevision.values()];
 }
@@ -47,7 +58,8 @@ function useMarks(member: string | undefined): Marks | undefined {
   const { source } = usePage().playground;
   const last = useRef<Marks>(undefined);
   const read = async (name: string): Promise<Marks | undefined> => {
-    const known = !source.flags.internals && last.current?.member === name ? last.current : undefined;
+    const known =
+      !source.flags.internals && last.current?.member === name ? last.current : undefined;
     const answer = await source.ask({
       type: 'changes',
       member: name,
@@ -80,7 +92,9 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
           </li>
         ))}
       </ul>
-      {changes.length > CHANGES_MAX && <p className="quiet">{words.revisions.someChanges(CHANGES_MAX)}</p>}
+      {changes.length > CHANGES_MAX && (
+        <p className="quiet">{words.revisions.someChanges(CHANGES_MAX)}</p>
+      )}
     </>
   );
 }
@@ -104,13 +118,27 @@ export function RevisionsView(): JSX.Element {
   const changed = useData(
     name === undefined || isCostly
       ? undefined
-      : { type: 'changes', member: name, ...ALL, before: revision + 1, from: revision, limit: CHANGES_MAX + 1 },
+      : {
+          type: 'changes',
+          member: name,
+          ...ALL,
+          before: revision + 1,
+          from: revision,
+          limit: CHANGES_MAX + 1,
+        },
     Math.min(revision, newest),
   );
   const marks = history?.marks ?? [];
   // Some sources tell it only with the changes.
   const compact = Math.max(store?.compactRevision ?? 0, history?.compactRevision ?? 0);
-  const track = revisionTrack({ newest, compact, shown: revision, marks, width: Math.max(120, width), height: TRACK_PX });
+  const track = revisionTrack({
+    newest,
+    compact,
+    shown: revision,
+    marks,
+    width: Math.max(120, width),
+    height: TRACK_PX,
+  });
   const here = (changed?.changes ?? []).filter(({ modRevision }) => modRevision === revision);
   const go = (to: number): void => {
     const next = Math.max(1, to);
@@ -130,7 +158,14 @@ export function RevisionsView(): JSX.Element {
             if (/^\d{1,15}$/.test(typed)) setWanted(Number(typed));
           }}
         >
-          <TextField label={words.revisions.go} value={typed} onChange={setTyped} numeric small placeholder={String(revision)} />
+          <TextField
+            label={words.revisions.go}
+            value={typed}
+            onChange={setTyped}
+            numeric
+            small
+            placeholder={String(revision)}
+          />
         </form>
       </div>
       <div className="revision-slider" ref={box}>
@@ -180,7 +215,9 @@ export function RevisionsView(): JSX.Element {
           >
             {words.revisions.now}
           </button>
-          {compact > 1 && <span className="quiet compacted-note">{words.revisions.compactedPart(compact)}</span>}
+          {compact > 1 && (
+            <span className="quiet compacted-note">{words.revisions.compactedPart(compact)}</span>
+          )}
         </div>
       </div>
       {store?.error !== undefined && (
@@ -215,7 +252,9 @@ export function RevisionsView(): JSX.Element {
           <Permissions page={store} />
           {store.keys.length === 0 ? (
             <p className="empty">
-              {store.next === undefined && pages.cursors.current === undefined ? words.revisions.empty : words.keys.emptyPage}
+              {store.next === undefined && pages.cursors.current === undefined
+                ? words.revisions.empty
+                : words.keys.emptyPage}
             </p>
           ) : (
             <table className="table">
@@ -223,7 +262,10 @@ export function RevisionsView(): JSX.Element {
               <TableHead columns={[words.keys.key, words.keys.value, words.keys.modified]} />
               <tbody>
                 {store.keys.map((kv) => (
-                  <tr key={byteId(kv.key)} className={kv.modRevision === revision ? 'row-now' : undefined}>
+                  <tr
+                    key={byteId(kv.key)}
+                    className={kv.modRevision === revision ? 'row-now' : undefined}
+                  >
                     <th scope="row" className="mono">
                       {kv.modRevision === revision && <span aria-hidden="true">• </span>}
                       {showBytes(kv.key)}

@@ -10,7 +10,13 @@ import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { sizeText } from '#web/shared/text/size-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+  useLines,
+} from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -33,7 +39,8 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   if (status === undefined || url === undefined)
     return (
       <li className="member-row">
-        <strong>{row.name}</strong> <span className="quiet">{internals ? words.storage.down : words.members.silent}</span>
+        <strong>{row.name}</strong>{' '}
+        <span className="quiet">{internals ? words.storage.down : words.members.silent}</span>
       </li>
     );
   const { quota = 0 } = status;
@@ -64,13 +71,20 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
       </div>
       <div className="db-bar" aria-hidden="true">
         <span className="db-used" style={{ width: percent(status.dbSizeInUse) }} />
-        <span className="db-free" style={{ width: percent(Math.max(0, status.dbSize - status.dbSizeInUse)) }} />
+        <span
+          className="db-free"
+          style={{ width: percent(Math.max(0, status.dbSize - status.dbSizeInUse)) }}
+        />
       </div>
       <p className="quiet mono">
         {words.storage.of(
           sizeText(status.dbSizeInUse),
           sizeText(status.dbSize),
-          status.quota === undefined ? words.storage.untoldQuota : quota < 0 ? words.storage.noQuota : sizeText(quota),
+          status.quota === undefined
+            ? words.storage.untoldQuota
+            : quota < 0
+              ? words.storage.noQuota
+              : sizeText(quota),
         )}
       </p>
       {status.busyUntil !== undefined && <Busy until={status.busyUntil} />}
@@ -85,10 +99,14 @@ export function StorageView(): JSX.Element {
   const { etcdctl, run, last } = useLines('storage');
   const [to, setTo] = useState('');
   const [physical, setPhysical] = useState(true);
-  const cluster = useData(member === undefined ? undefined : { type: 'cluster', member: member.name }, 'time');
+  const cluster = useData(
+    member === undefined ? undefined : { type: 'cluster', member: member.name },
+    'time',
+  );
   const revision = /^\d{1,15}$/.test(to) ? to : String(member?.revision ?? 1);
   const line = etcdctl('compact', ...(physical ? ['--physical'] : []), revision);
-  const alarms = cluster?.rows.flatMap((row) => row.alarms.map((alarm) => ({ alarm, name: row.name }))) ?? [];
+  const alarms =
+    cluster?.rows.flatMap((row) => row.alarms.map((alarm) => ({ alarm, name: row.name }))) ?? [];
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     run(line);
@@ -108,7 +126,11 @@ export function StorageView(): JSX.Element {
               </li>
             ))}
           </ul>
-          <p>{alarms.some(({ alarm }) => alarm === 'CORRUPT') ? words.storage.corrupt : words.storage.noSpace}</p>
+          <p>
+            {alarms.some(({ alarm }) => alarm === 'CORRUPT')
+              ? words.storage.corrupt
+              : words.storage.noSpace}
+          </p>
           {writes && (
             <button
               type="button"
@@ -130,8 +152,8 @@ export function StorageView(): JSX.Element {
           ))}
       </ul>
       <p className="quiet legend-line">
-        <span className="db-used db-key" aria-hidden="true" /> {words.storage.inUse} <span className="db-free db-key" aria-hidden="true" />{' '}
-        {words.storage.free}
+        <span className="db-used db-key" aria-hidden="true" /> {words.storage.inUse}{' '}
+        <span className="db-free db-key" aria-hidden="true" /> {words.storage.free}
       </p>
       {writes && (
         <form className="data-form" onSubmit={submit} aria-label={words.storage.compact}>

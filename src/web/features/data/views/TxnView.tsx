@@ -83,7 +83,8 @@ export function TxnView(): JSX.Element {
           </button>
           <p role="status" className="txn-said">
             {last?.output.busy === true && words.txn.waiting}
-            {result !== undefined && (result.branch === 'success' ? words.txn.succeeded : words.txn.failed)}
+            {result !== undefined &&
+              (result.branch === 'success' ? words.txn.succeeded : words.txn.failed)}
             {result === undefined && output !== '' && (
               <span className="data-error">
                 {words.txn.refused} {output}
@@ -94,7 +95,11 @@ export function TxnView(): JSX.Element {
       </form>
       <h3>{throughGateway ? words.txn.gateway : words.txn.input}</h3>
       {throughGateway && <p className="quiet">{words.txn.gatewayExplained}</p>}
-      <pre className="value" tabIndex={0} aria-label={throughGateway ? words.txn.gateway : words.txn.input}>
+      <pre
+        className="value"
+        tabIndex={0}
+        aria-label={throughGateway ? words.txn.gateway : words.txn.input}
+      >
         {throughGateway ? line : `${etcdctl('txn')}\n${txnInput(txn)}`}
       </pre>
     </div>

@@ -9,7 +9,13 @@ import { rangeText } from '#web/features/data/parts/range-text.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useFlags,
+  useLines,
+} from '#web/features/data/parts/use-data.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
@@ -38,7 +44,12 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
   const [prefix, setPrefix] = useState(true);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    run('role', 'grant-permission', ...(prefix ? ['--prefix=true'] : []), ...operands(role.name, kind, key));
+    run(
+      'role',
+      'grant-permission',
+      ...(prefix ? ['--prefix=true'] : []),
+      ...operands(role.name, kind, key),
+    );
   };
   return (
     <li className="member-row" aria-label={role.name}>
@@ -62,16 +73,27 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
       ) : (
         <ul className="changes">
           {role.permissions.map((permission, i) => (
-            <li key={i}>{words.users.may(words.users.kinds[permission.kind], rangeText(permission.key, permission.rangeEnd, words))}</li>
+            <li key={i}>
+              {words.users.may(
+                words.users.kinds[permission.kind],
+                rangeText(permission.key, permission.rangeEnd, words),
+              )}
+            </li>
           ))}
         </ul>
       )}
       {writes && (
-        <form className="fields fields-wrap" onSubmit={submit} aria-label={`${words.users.grant} ${role.name}`}>
+        <form
+          className="fields fields-wrap"
+          onSubmit={submit}
+          aria-label={`${words.users.grant} ${role.name}`}
+        >
           <ChoiceField
             label={words.users.kind}
             value={kind}
-            choices={(['read', 'write', 'readwrite'] as const).map((each) => [each, words.users.kinds[each]] as const)}
+            choices={(['read', 'write', 'readwrite'] as const).map(
+              (each) => [each, words.users.kinds[each]] as const,
+            )}
             onChange={setKind}
             small
           />
@@ -101,7 +123,8 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
         {auth.users.map((user) => (
           <li key={user.name} className="member-row" aria-label={user.name}>
             <div className="watcher-head">
-              <strong>{user.name}</strong> <span className="quiet">{words.users.rolesOf(user.roles)}</span>
+              <strong>{user.name}</strong>{' '}
+              <span className="quiet">{words.users.rolesOf(user.roles)}</span>
               {writes && (
                 <button
                   type="button"
@@ -116,10 +139,18 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
               )}
             </div>
             {writes && (
-              <div className="choice" role="group" aria-label={`${words.users.giveRole} ${user.name}`}>
+              <div
+                className="choice"
+                role="group"
+                aria-label={`${words.users.giveRole} ${user.name}`}
+              >
                 {auth.roles
                   .map((each) => each.name)
-                  .concat(user.name === 'root' && !auth.roles.some((each) => each.name === 'root') ? ['root'] : [])
+                  .concat(
+                    user.name === 'root' && !auth.roles.some((each) => each.name === 'root')
+                      ? ['root']
+                      : [],
+                  )
                   .filter((each) => !user.roles.includes(each))
                   .map((each) => (
                     <button
@@ -150,7 +181,12 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
           }}
         >
           <TextField label={words.users.name} value={name} onChange={setName} required />
-          <TextField label={words.users.password} value={password} onChange={setPassword} required />
+          <TextField
+            label={words.users.password}
+            value={password}
+            onChange={setPassword}
+            required
+          />
           <button type="submit" className="button">
             {words.users.addUser}
           </button>
@@ -184,14 +220,23 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
 }
 
 /** What is asked: by itself where that is free, else when somebody wants to know, and after each command. */
-function useQuery(): { readonly query: AuthQuery | undefined; readonly again: (() => void) | undefined } {
+function useQuery(): {
+  readonly query: AuthQuery | undefined;
+  readonly again: (() => void) | undefined;
+} {
   const { internals } = useFlags();
   const member = useDataMember()?.name;
   const [times, setTimes] = useState(0);
-  const done = useAppState(({ data }) => data.runs.filter(({ view, output }) => view === 'users' && !output.busy).length);
-  if (internals) return { query: member === undefined ? undefined : { type: 'auth', member }, again: undefined };
+  const done = useAppState(
+    ({ data }) => data.runs.filter(({ view, output }) => view === 'users' && !output.busy).length,
+  );
+  if (internals)
+    return { query: member === undefined ? undefined : { type: 'auth', member }, again: undefined };
   return {
-    query: member === undefined || times === 0 ? undefined : { type: 'auth', member, asked: times + done },
+    query:
+      member === undefined || times === 0
+        ? undefined
+        : { type: 'auth', member, asked: times + done },
     again: () => setTimes(times + 1),
   };
 }
@@ -211,7 +256,12 @@ export function UsersView(): JSX.Element {
       <div className="fields fields-wrap">
         <MemberSelect />
         {shell && (auth?.enabled === true || as !== '') && (
-          <TextField label={words.users.as} value={as} onChange={setAs} placeholder="root:password" />
+          <TextField
+            label={words.users.as}
+            value={as}
+            onChange={setAs}
+            placeholder="root:password"
+          />
         )}
       </div>
       {query.again !== undefined && (

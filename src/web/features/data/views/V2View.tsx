@@ -7,7 +7,13 @@ import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataMessages, useLines, useFlags } from '#web/features/data/parts/use-data.ts';
+import {
+  useData,
+  useDataMember,
+  useDataMessages,
+  useLines,
+  useFlags,
+} from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const word = (text: string): string => shellWord(utf8(text));
@@ -20,10 +26,15 @@ export function V2View(): JSX.Element {
   const [path, setPath] = useState('/message');
   const [value, setValue] = useState('hello');
   const { faults } = useFlags();
-  const answer = useData(member === undefined ? undefined : { type: 'v2', member: member.name }, 'time');
+  const answer = useData(
+    member === undefined ? undefined : { type: 'v2', member: member.name },
+    'time',
+  );
   const url = (member?.clientUrl ?? '').replace(/\/$/, '');
   const at = (key: string): string =>
-    word(`${url}/v2/keys${key.startsWith('/') ? '' : '/'}${key.split('/').map(encodeUriBytes).join('/')}`);
+    word(
+      `${url}/v2/keys${key.startsWith('/') ? '' : '/'}${key.split('/').map(encodeUriBytes).join('/')}`,
+    );
   const line = `curl ${at(path)} -XPUT --data-urlencode ${word(`value=${value}`)}`;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -77,7 +88,11 @@ export function V2View(): JSX.Element {
           {answer.more && <p className="quiet">{words.v2.truncated(answer.nodes.length)}</p>}
           <ul className="watchers" aria-label={words.views.v2}>
             {answer.nodes.map((node) => (
-              <li key={node.key} className="v2-row" style={{ paddingInlineStart: (node.key.split('/').length - 2) * INDENT_PX }}>
+              <li
+                key={node.key}
+                className="v2-row"
+                style={{ paddingInlineStart: (node.key.split('/').length - 2) * INDENT_PX }}
+              >
                 <strong className="mono">
                   {node.key.slice(node.key.lastIndexOf('/') + 1)}
                   {node.dir && '/'}

@@ -22,7 +22,14 @@ const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 function Told({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const words = useDataMessages();
   const { member, key, rangeEnd, nextRevision, since } = watcher;
-  const answer = useData({ type: 'changes', member, key, rangeEnd, before: nextRevision, limit: EVENTS_MAX });
+  const answer = useData({
+    type: 'changes',
+    member,
+    key,
+    rangeEnd,
+    before: nextRevision,
+    limit: EVENTS_MAX,
+  });
   const told = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
   if (told.length === 0) return <p className="empty">{words.watchers.noEvents}</p>;
   return (
@@ -52,7 +59,10 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
     <li className="watcher">
       <div className="watcher-head">
         <strong className="mono">{range}</strong>
-        <span className={`badge badge-${watcher.state}`} title={words.watchers.stateExplained[watcher.state]}>
+        <span
+          className={`badge badge-${watcher.state}`}
+          title={words.watchers.stateExplained[watcher.state]}
+        >
           <span aria-hidden="true">{MARKS[watcher.state]} </span>
           {words.watchers.states[watcher.state]}
         </span>
@@ -101,7 +111,9 @@ function Ended(): JSX.Element | null {
       <h3>{words.watchers.ended}</h3>
       <ul className="changes">
         {ended.map(({ seq, fact }) =>
-          fact.type === 'watch-cancelled' ? <li key={seq}>{words.watchers.endedWhy(fact.client, fact.reason)}</li> : null,
+          fact.type === 'watch-cancelled' ? (
+            <li key={seq}>{words.watchers.endedWhy(fact.client, fact.reason)}</li>
+          ) : null,
         )}
       </ul>
     </>
@@ -130,7 +142,14 @@ function WatchForm(): JSX.Element {
       <div className="fields fields-wrap">
         <MemberSelect />
         <TextField label={words.watchers.key} value={key} onChange={setKey} required={!prefix} />
-        <TextField label={words.watchers.from} value={from} onChange={setFrom} numeric small placeholder={words.watchers.fromNow} />
+        <TextField
+          label={words.watchers.from}
+          value={from}
+          onChange={setFrom}
+          numeric
+          small
+          placeholder={words.watchers.fromNow}
+        />
       </div>
       <div className="fields fields-wrap">
         <CheckField label={words.watchers.prefix} checked={prefix} onChange={setPrefix} />
@@ -152,10 +171,15 @@ export function WatchersView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{words.watchers.explained}</p>
-      {answer !== undefined && answer.watchers.length === 0 && <p className="empty">{words.watchers.none}</p>}
+      {answer !== undefined && answer.watchers.length === 0 && (
+        <p className="empty">{words.watchers.none}</p>
+      )}
       <ul className="watchers" aria-label={words.views.watchers}>
         {answer?.watchers.map((watcher) => (
-          <Watcher key={`${watcher.member} ${watcher.client} ${watcher.call} ${watcher.watch}`} watcher={watcher} />
+          <Watcher
+            key={`${watcher.member} ${watcher.client} ${watcher.call} ${watcher.watch}`}
+            watcher={watcher}
+          />
         ))}
       </ul>
       <Fold title={words.watchers.add} open={answer?.watchers.length === 0}>

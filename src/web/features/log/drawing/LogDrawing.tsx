@@ -3,7 +3,12 @@
 import type { JSX } from 'react';
 import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { LOG, type LogCellShape, type LogRowShape, type LogScene } from '#web/features/log/drawing/log-scene.ts';
+import {
+  LOG,
+  type LogCellShape,
+  type LogRowShape,
+  type LogScene,
+} from '#web/features/log/drawing/log-scene.ts';
 import type { FallenCell } from '#web/features/log/drawing/fallen-cells.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
@@ -83,7 +88,9 @@ function Cell({ shape, width, member, words, selected, lit }: CellProps): JSX.El
         {cell.kind === 'empty' ? words.log.emptyEntry : shortLabel(cell.label, width)}
       </text>
       {cell.applied && <path className="cell-applied" d={`M${width - 20} 12.5l3 3l5 -6`} />}
-      {lit !== undefined && !selected && <path className="cell-lit" aria-hidden d={`M4 ${LOG.row - 3.5}H${width - 4}`} />}
+      {lit !== undefined && !selected && (
+        <path className="cell-lit" aria-hidden d={`M4 ${LOG.row - 3.5}H${width - 4}`} />
+      )}
       {conflict && <path className="cell-conflict" d={`M${width - 13} 1.5H${width - 1.5}V13Z`} />}
       {match && <circle className="cell-match" cx={width - 3.5} cy={LOG.row / 2} r={3.5} />}
     </g>
@@ -108,7 +115,12 @@ const BLOCK_WORDS = 100;
 function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
   const { block, next, member, unknown } = row;
   const blockX =
-    block === undefined ? 0 : Math.min(Math.max(block.width / 2, left + BLOCK_WORDS), Math.max(block.width / 2, block.width - BLOCK_WORDS));
+    block === undefined
+      ? 0
+      : Math.min(
+          Math.max(block.width / 2, left + BLOCK_WORDS),
+          Math.max(block.width / 2, block.width - BLOCK_WORDS),
+        );
   return (
     <g
       role="row"
@@ -121,7 +133,11 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
           role="cell"
           className="block"
           data-word={block.kind === 'bootstrap' ? 'bootstrap' : 'snapshot'}
-          aria-label={words.log.block(block.kind === 'bootstrap' ? words.log.bootstrap : words.log.compacted, block.from, block.to)}
+          aria-label={words.log.block(
+            block.kind === 'bootstrap' ? words.log.bootstrap : words.log.compacted,
+            block.from,
+            block.to,
+          )}
         >
           <rect x={0.75} y={0.75} width={block.width - 1.5} height={LOG.row - 1.5} rx={4} />
           <text x={block.width > 2 * LOG.block ? blockX : block.width / 2} y={17}>
@@ -138,14 +154,29 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
           member={member.name}
           words={words}
           selected={selected?.index === shape.cell.index && selected.term === shape.cell.term}
-          lit={lit.find(({ index, term }) => index === shape.cell.index && term === shape.cell.term)?.side}
+          lit={
+            lit.find(({ index, term }) => index === shape.cell.index && term === shape.cell.term)
+              ?.side
+          }
         />
       ))}
       {unknown !== undefined && (
-        <rect className="cell-unknown" aria-hidden x={unknown.x} y={4} width={unknown.width} height={LOG.row - 8} rx={4} />
+        <rect
+          className="cell-unknown"
+          aria-hidden
+          x={unknown.x}
+          y={4}
+          width={unknown.width}
+          height={LOG.row - 8}
+          rx={4}
+        />
       )}
-      {next !== undefined && <path className="cell-next" aria-hidden d={`M${next.x} ${LOG.row / 2 - 5}l7 5l-7 5Z`} />}
-      {block === undefined && row.cells.length === 0 && <g role="cell" aria-label={words.member.none} />}
+      {next !== undefined && (
+        <path className="cell-next" aria-hidden d={`M${next.x} ${LOG.row / 2 - 5}l7 5l-7 5Z`} />
+      )}
+      {block === undefined && row.cells.length === 0 && (
+        <g role="cell" aria-label={words.member.none} />
+      )}
     </g>
   );
 }
@@ -167,7 +198,15 @@ interface LogDrawingProps {
 const NOTHING_LIT: readonly RelatedEntry[] = [];
 
 /** The matrix without the members' names, which stand still beside it. */
-export function LogDrawing({ scene, words, fallen, onFallen, selected, lit = NOTHING_LIT, part }: LogDrawingProps): JSX.Element {
+export function LogDrawing({
+  scene,
+  words,
+  fallen,
+  onFallen,
+  selected,
+  lit = NOTHING_LIT,
+  part,
+}: LogDrawingProps): JSX.Element {
   const { left, width } = part ?? { left: 0, width: scene.width };
   return (
     <svg
@@ -202,7 +241,12 @@ export function LogDrawing({ scene, words, fallen, onFallen, selected, lit = NOT
         />
       ))}
       {fallen.map((each) => (
-        <g key={each.key} aria-hidden className={`cell-fallen ${termClass(each.cell.term)}`} transform={`translate(${each.x} ${each.y})`}>
+        <g
+          key={each.key}
+          aria-hidden
+          className={`cell-fallen ${termClass(each.cell.term)}`}
+          transform={`translate(${each.x} ${each.y})`}
+        >
           <g
             className="cell-falling"
             onAnimationEnd={() => {

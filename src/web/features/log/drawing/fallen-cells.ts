@@ -24,7 +24,12 @@ export function fallenCells(before: LogScene, after: LogScene): readonly FallenC
   return after.rows
     .flatMap((row) => {
       const old = before.rows.find((each) => each.member.name === row.member.name);
-      if (old === undefined || row.member.life === 'dead' || row.member.incarnation !== old.member.incarnation) return [];
+      if (
+        old === undefined ||
+        row.member.life === 'dead' ||
+        row.member.incarnation !== old.member.incarnation
+      )
+        return [];
       const folded = row.block?.to ?? 0;
       return old.cells
         .filter(
@@ -33,7 +38,12 @@ export function fallenCells(before: LogScene, after: LogScene): readonly FallenC
             cell.index > folded &&
             !row.cells.some((now) => now.cell.index === cell.index && now.cell.term === cell.term),
         )
-        .map(({ cell, x }) => ({ key: `${row.member.name}.${cell.index}.${cell.term}`, cell, x, y: row.y }));
+        .map(({ cell, x }) => ({
+          key: `${row.member.name}.${cell.index}.${cell.term}`,
+          cell,
+          x,
+          y: row.y,
+        }));
     })
     .slice(0, FALLEN_MAX);
 }

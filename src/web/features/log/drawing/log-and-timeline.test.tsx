@@ -7,9 +7,21 @@ import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { fallenCells } from '#web/features/log/drawing/fallen-cells.ts';
 import { LogDrawing, shortLabel } from '#web/features/log/drawing/LogDrawing.tsx';
-import { LOG, LOG_COLUMNS_MAX, logRange, logScene, logWindow, logX } from '#web/features/log/drawing/log-scene.ts';
+import {
+  LOG,
+  LOG_COLUMNS_MAX,
+  logRange,
+  logScene,
+  logWindow,
+  logX,
+} from '#web/features/log/drawing/log-scene.ts';
 import { TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
-import { litInstants, TIMELINE_EDGE, timelineDomain, timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import {
+  litInstants,
+  TIMELINE_EDGE,
+  timelineDomain,
+  timelineScene,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 
 const cell = (index: number, changed: Partial<LogCell> = {}): LogCell => ({
   index,
@@ -22,7 +34,11 @@ const cell = (index: number, changed: Partial<LogCell> = {}): LogCell => ({
   ...changed,
 });
 
-function member(name: string, cells: readonly LogCell[], changed: Partial<MemberView> = {}): MemberView {
+function member(
+  name: string,
+  cells: readonly LogCell[],
+  changed: Partial<MemberView> = {},
+): MemberView {
   return {
     ...PLAIN_MEMBER,
     name,
@@ -66,7 +82,10 @@ describe('the log matrix', () => {
   });
 
   it('draws what is compacted as a block up to its index', () => {
-    const scene = logScene([leader, member('etcd-2', [], { log: { compactedTo: 6, bootstrapTo: 4, cells: [] } })], undefined);
+    const scene = logScene(
+      [leader, member('etcd-2', [], { log: { compactedTo: 6, bootstrapTo: 4, cells: [] } })],
+      undefined,
+    );
     expect(scene.rows[1]?.block).toMatchObject({ kind: 'compacted', to: 6 });
     expect(scene.rows[1]?.block?.width).toBeGreaterThan(scene.rows[0]?.block?.width ?? 0);
   });
@@ -103,7 +122,12 @@ describe('the log matrix', () => {
 
   it('is a table to who cannot see it: every cell says what it is', () => {
     const svg = renderToStaticMarkup(
-      <LogDrawing scene={logScene([leader, follower], 'etcd-1')} words={english} fallen={[]} onFallen={() => undefined} />,
+      <LogDrawing
+        scene={logScene([leader, follower], 'etcd-1')}
+        words={english}
+        fallen={[]}
+        onFallen={() => undefined}
+      />,
     );
     expect(svg).toContain('role="table"');
     expect(svg).toContain('aria-label="index 5, term 2, k5=v, committed, applied"');
@@ -114,9 +138,15 @@ describe('the log matrix', () => {
   it('lets a replaced entry fall, and one that was removed, but none that only left the sight', () => {
     const before = logScene([leader, member('etcd-2', [cell(5), cell(6), cell(7)])], 'etcd-1');
     const after = logScene([leader, member('etcd-2', [cell(5), cell(6, { term: 3 })])], 'etcd-1');
-    expect(fallenCells(before, after).map((each) => each.key)).toEqual(['etcd-2.6.2', 'etcd-2.7.2']);
+    expect(fallenCells(before, after).map((each) => each.key)).toEqual([
+      'etcd-2.6.2',
+      'etcd-2.7.2',
+    ]);
     expect(fallenCells(after, after)).toEqual([]);
-    const compacted = logScene([leader, member('etcd-2', [], { log: { compactedTo: 7, bootstrapTo: 4, cells: [] } })], 'etcd-1');
+    const compacted = logScene(
+      [leader, member('etcd-2', [], { log: { compactedTo: 7, bootstrapTo: 4, cells: [] } })],
+      'etcd-1',
+    );
     expect(fallenCells(before, compacted)).toEqual([]);
   });
 
@@ -153,7 +183,8 @@ describe('the tape', () => {
 
   it('has a band a term, from where it begins to where the next does', () => {
     const scene = timelineScene(tape, 4_500_000, 1026);
-    expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX])).toMatchInlineSnapshot(`
+    expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX]))
+      .toMatchInlineSnapshot(`
       [
         [
           2,
@@ -191,7 +222,11 @@ describe('the tape', () => {
   it('says where the past begins that can be gone to, once something has fallen away', () => {
     const draw = (since: number): string =>
       renderToStaticMarkup(
-        <TimelineDrawing scene={timelineScene(tape, 4_500_000, 1026, 4_500_000, since)} words={english} time="4.500 s" />,
+        <TimelineDrawing
+          scene={timelineScene(tape, 4_500_000, 1026, 4_500_000, since)}
+          words={english}
+          time="4.500 s"
+        />,
       );
     expect(draw(0)).not.toContain('timeline-forgotten');
     expect(timelineScene(tape, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
@@ -201,7 +236,13 @@ describe('the tape', () => {
   });
 
   it('says the instant to who cannot see it', () => {
-    const svg = renderToStaticMarkup(<TimelineDrawing scene={timelineScene(tape, 4_500_000, 1026)} words={english} time="4.500 s" />);
+    const svg = renderToStaticMarkup(
+      <TimelineDrawing
+        scene={timelineScene(tape, 4_500_000, 1026)}
+        words={english}
+        time="4.500 s"
+      />,
+    );
     expect(svg).toContain('aria-label="Timeline: 4.500 s"');
     expect(svg).toContain('term 2, etcd-1 leads');
     expect(svg).toContain('>cut<');
@@ -232,14 +273,26 @@ describe('a long log', () => {
     expect(scene.columns.map(({ index }) => index)).toEqual([1000, 1001, 1002, 1003, 1004, 1005]);
     expect(scene.width).toBe(logX(5001, whole) + 16);
     expect(scene.rows[0]?.cells).toEqual([]);
-    expect(scene.rows[0]?.unknown).toEqual({ x: logX(1000, whole), width: logX(1005, whole) + LOG.cell - logX(1000, whole) });
+    expect(scene.rows[0]?.unknown).toEqual({
+      x: logX(1000, whole),
+      width: logX(1005, whole) + LOG.cell - logX(1000, whole),
+    });
   });
 
   it('shows what was asked for, with what is committed and applied by now', () => {
     const whole = logRange([long('etcd-1')]);
-    const older = new Map([['etcd-1', [cell(1000, { committed: false, applied: false }), cell(1001)]]]);
+    const older = new Map([
+      ['etcd-1', [cell(1000, { committed: false, applied: false }), cell(1001)]],
+    ]);
     const scene = logScene([long('etcd-1')], undefined, { first: 1000, last: 1001 }, older);
-    expect(scene.rows[0]?.cells.map(({ cell: { index, committed, applied }, x }) => [index, committed, applied, x])).toEqual([
+    expect(
+      scene.rows[0]?.cells.map(({ cell: { index, committed, applied }, x }) => [
+        index,
+        committed,
+        applied,
+        x,
+      ]),
+    ).toEqual([
       [1000, true, true, logX(1000, whole)],
       [1001, true, true, logX(1001, whole)],
     ]);
@@ -254,16 +307,22 @@ describe('a long log', () => {
       [false, false],
       [false, true],
     ]);
-    expect(renderToStaticMarkup(<LogDrawing scene={scene} words={english} fallen={[]} onFallen={() => undefined} />)).toContain(
-      'cell-conflict',
-    );
+    expect(
+      renderToStaticMarkup(
+        <LogDrawing scene={scene} words={english} fallen={[]} onFallen={() => undefined} />,
+      ),
+    ).toContain('cell-conflict');
   });
 
   it('has a compacted prefix as a block with its index', () => {
     const compacted = long('etcd-1', { log: { compactedTo: 4000, bootstrapTo: 4, cells: [] } });
     const scene = logScene([compacted, long('etcd-2')], undefined, { first: 3990, last: 4010 });
     expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', from: 1, to: 4000 });
-    expect(renderToStaticMarkup(<LogDrawing scene={scene} words={english} fallen={[]} onFallen={() => undefined} />)).toContain('≤ 4000');
+    expect(
+      renderToStaticMarkup(
+        <LogDrawing scene={scene} words={english} fallen={[]} onFallen={() => undefined} />,
+      ),
+    ).toContain('≤ 4000');
   });
 
   it('lights up instants at their places, one for each place and side, and none that is out of sight', () => {

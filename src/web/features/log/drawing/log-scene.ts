@@ -64,8 +64,10 @@ export interface LogColumns extends LogRange {
 /** Widths of a cell, px: a short log has room for more of what its entries say. */
 const CELLS = [210, 170, 130, LOG.cell] as const;
 
-const foldedTo = (member: MemberView): number => Math.max(member.log.bootstrapTo, member.log.compactedTo);
-const lastOf = (member: MemberView): number => Math.max(member.log.cells.at(-1)?.index ?? 0, foldedTo(member));
+const foldedTo = (member: MemberView): number =>
+  Math.max(member.log.bootstrapTo, member.log.compactedTo);
+const lastOf = (member: MemberView): number =>
+  Math.max(member.log.cells.at(-1)?.index ?? 0, foldedTo(member));
 
 /** Right of the last column, px: where the leader will send next is marked there. */
 const END = 16;
@@ -75,11 +77,15 @@ export function logRange(members: readonly MemberView[], room = 0): LogColumns {
   const known = members.filter((member) => member.log.cells.length > 0 || foldedTo(member) > 0);
   const least = known.length === 0 ? 0 : Math.min(...known.map(foldedTo));
   const range = { first: least + 1, last: Math.max(0, ...members.map(lastOf)) };
-  return { ...range, cell: CELLS.find((cell) => logX(range.last + 1, { ...range, cell }) + END <= room) ?? LOG.cell };
+  return {
+    ...range,
+    cell: CELLS.find((cell) => logX(range.last + 1, { ...range, cell }) + END <= room) ?? LOG.cell,
+  };
 }
 
 /** Left edge of a column, px. */
-export const logX = (index: number, whole: LogColumns): number => LOG.block + LOG.gap + (index - whole.first) * (whole.cell + LOG.gap);
+export const logX = (index: number, whole: LogColumns): number =>
+  LOG.block + LOG.gap + (index - whole.first) * (whole.cell + LOG.gap);
 
 /** The columns that a stretch of the drawing shows, with some to both sides. @param left px from the left end */
 export function logWindow(whole: LogColumns, left: number, width: number, spare = 4): LogRange {
@@ -90,13 +96,21 @@ export function logWindow(whole: LogColumns, left: number, width: number, spare 
 }
 
 /** Entries of a member within a window: the newest as the frame has them, older ones as they were asked for. */
-function cellsOf(member: MemberView, { first, last }: LogRange, older: readonly LogCell[]): readonly LogCell[] {
+function cellsOf(
+  member: MemberView,
+  { first, last }: LogRange,
+  older: readonly LogCell[],
+): readonly LogCell[] {
   const folded = foldedTo(member);
   const fresh = member.log.cells[0]?.index ?? Infinity;
   const cells = [
     ...older
       .filter((cell) => cell.index < fresh && cell.index <= lastOf(member))
-      .map((cell) => ({ ...cell, committed: cell.index <= member.commit, applied: cell.index <= member.applied })),
+      .map((cell) => ({
+        ...cell,
+        committed: cell.index <= member.commit,
+        applied: cell.index <= member.applied,
+      })),
     ...member.log.cells,
   ];
   return cells.filter((cell) => cell.index >= first && cell.index <= last && cell.index > folded);
@@ -108,15 +122,29 @@ function blockOf(member: MemberView, whole: LogColumns, first: number): LogBlock
   // Without a window the columns before the newest are folded too.
   const to = first > whole.first || folded > 0 ? Math.max(folded, whole.first - 1) : 0;
   if (to <= 0) return undefined;
-  const kind = (compactedTo >= bootstrapTo && compactedTo > 0) || to > bootstrapTo ? 'compacted' : 'bootstrap';
-  return { kind, from: 1, to, x: 0, width: to < whole.first ? LOG.block : logX(to, whole) + whole.cell };
+  const kind =
+    (compactedTo >= bootstrapTo && compactedTo > 0) || to > bootstrapTo ? 'compacted' : 'bootstrap';
+  return {
+    kind,
+    from: 1,
+    to,
+    x: 0,
+    width: to < whole.first ? LOG.block : logX(to, whole) + whole.cell,
+  };
 }
 
 /** What of the window a row lacks between what is folded and what is known. */
-function unknownOf(member: MemberView, cells: readonly LogCell[], window: LogRange, whole: LogColumns): LogRowShape['unknown'] {
+function unknownOf(
+  member: MemberView,
+  cells: readonly LogCell[],
+  window: LogRange,
+  whole: LogColumns,
+): LogRowShape['unknown'] {
   const from = Math.max(window.first, foldedTo(member) + 1);
   const to = Math.min(window.last, (cells[0]?.index ?? lastOf(member) + 1) - 1);
-  return to < from ? undefined : { x: logX(from, whole), width: logX(to, whole) + whole.cell - logX(from, whole) };
+  return to < from
+    ? undefined
+    : { x: logX(from, whole), width: logX(to, whole) + whole.cell - logX(from, whole) };
 }
 
 /**
@@ -133,7 +161,10 @@ export function logScene(
   room = 0,
 ): LogScene {
   const all = logRange(members, room);
-  const seen = window ?? { first: Math.max(all.first, all.last - LOG_COLUMNS_MAX + 1), last: all.last };
+  const seen = window ?? {
+    first: Math.max(all.first, all.last - LOG_COLUMNS_MAX + 1),
+    last: all.last,
+  };
   // Without a window the drawing begins with what it shows.
   const whole = window === undefined ? { ...all, first: seen.first } : all;
   const columns = Array.from({ length: Math.max(0, seen.last - seen.first + 1) }, (_, at) => ({
@@ -141,10 +172,19 @@ export function logScene(
     x: logX(seen.first + at, whole),
   }));
   const leading = members.find((member) => member.name === leader);
-  const cellsByName = new Map(members.map((member) => [member.name, cellsOf(member, seen, older.get(member.name) ?? [])]));
-  const termAt = new Map((leading === undefined ? [] : (cellsByName.get(leading.name) ?? [])).map(({ index, term }) => [index, term]));
+  const cellsByName = new Map(
+    members.map((member) => [member.name, cellsOf(member, seen, older.get(member.name) ?? [])]),
+  );
+  const termAt = new Map(
+    (leading === undefined ? [] : (cellsByName.get(leading.name) ?? [])).map(({ index, term }) => [
+      index,
+      term,
+    ]),
+  );
   const rows = members.map((member, at): LogRowShape => {
-    const peer = leading?.progress.find((each) => each.name === member.name && each.name !== leader);
+    const peer = leading?.progress.find(
+      (each) => each.name === member.name && each.name !== leader,
+    );
     const cells = cellsByName.get(member.name) ?? [];
     return {
       member,

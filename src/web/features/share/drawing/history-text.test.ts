@@ -26,9 +26,23 @@ const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
   members: ['etcd-1', 'etcd-2'],
   clients: ['you'],
   flights: [
-    flight(1, { from: 'you', to: 'etcd-1', kind: 'call', sentAt: 996_000, endedAt: 999_000, term: 0 }),
+    flight(1, {
+      from: 'you',
+      to: 'etcd-1',
+      kind: 'call',
+      sentAt: 996_000,
+      endedAt: 999_000,
+      term: 0,
+    }),
     flight(2),
-    flight(3, { from: 'etcd-2', to: 'etcd-1', kind: 'append-ack', sentAt: 1_006_000, endedAt: 1_010_000, label: '' }),
+    flight(3, {
+      from: 'etcd-2',
+      to: 'etcd-1',
+      kind: 'append-ack',
+      sentAt: 1_006_000,
+      endedAt: 1_010_000,
+      label: '',
+    }),
     flight(4, { sentAt: 1_020_000, lost: true }),
   ],
   roles: [{ lane: 'etcd-1', at: 300_000, role: 'leader', term: 2 }],
@@ -38,7 +52,12 @@ const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
   ...changed,
 });
 
-const setting = { from: 0, to: 2_000_000, words: english, nameOf: (lane: string): string => lane } as const;
+const setting = {
+  from: 0,
+  to: 2_000_000,
+  words: english,
+  nameOf: (lane: string): string => lane,
+} as const;
 
 describe('a Mermaid sequence diagram', () => {
   it('tells messages, roles and lives in the order of time', () => {
@@ -59,25 +78,36 @@ describe('a Mermaid sequence diagram', () => {
 
   it('holds what lies in the stretch, and no more messages than can be read', () => {
     expect(mermaidText(history(), { ...setting, from: 1_015_000 })).not.toContain('p0->>');
-    const many = history({ flights: Array.from({ length: 1000 }, (_, i) => flight(i, { sentAt: i * 1000 })) });
+    const many = history({
+      flights: Array.from({ length: 1000 }, (_, i) => flight(i, { sentAt: i * 1000 })),
+    });
     const arrows = mermaidText(many, setting).match(/->>/g) ?? [];
     expect(arrows).toHaveLength(MERMAID_MESSAGES_MAX);
   });
 
   it('of a selection holds what concerns it alone', () => {
     const nothing = { causes: new Set<number>(), effects: new Set<number>() };
-    const ofClient = mermaidText(history(), { ...setting, only: concerns({ type: 'client', name: 'you' }, nothing) });
+    const ofClient = mermaidText(history(), {
+      ...setting,
+      only: concerns({ type: 'client', name: 'you' }, nothing),
+    });
     expect(ofClient).toContain('p0->>p1: request');
     expect(ofClient).not.toContain('etcd-2');
     const request = { causes: new Set([2]), effects: new Set([3]) };
-    const ofMessage = mermaidText(history(), { ...setting, only: concerns({ type: 'message', id: 2 }, request) });
+    const ofMessage = mermaidText(history(), {
+      ...setting,
+      only: concerns({ type: 'message', id: 2 }, request),
+    });
     expect(ofMessage.match(/->>/g)).toHaveLength(2);
     expect(ofMessage).not.toContain('-x');
     expect(concerns({ type: 'key', key: 'foo' }, nothing)).toBeUndefined();
   });
 
   it('lets no label break out of its line', () => {
-    const text = mermaidText(history({ flights: [flight(1, { label: 'put a;b #c\nNote over p0: no' })] }), setting);
+    const text = mermaidText(
+      history({ flights: [flight(1, { label: 'put a;b #c\nNote over p0: no' })] }),
+      setting,
+    );
     expect(text).toContain('put a#59;b #35;c Note over p0: no');
     expect(text.split('\n').filter((line) => line.includes('no')).length).toBe(1);
   });
@@ -110,6 +140,20 @@ describe('a ShiViz log', () => {
   });
 
   it('is empty for a history without events', () => {
-    expect(shivizText({ since: 0, members: [], clients: [], flights: [], roles: [], lives: [], saves: [], applied: [] }, english)).toBe('');
+    expect(
+      shivizText(
+        {
+          since: 0,
+          members: [],
+          clients: [],
+          flights: [],
+          roles: [],
+          lives: [],
+          saves: [],
+          applied: [],
+        },
+        english,
+      ),
+    ).toBe('');
   });
 });

@@ -30,17 +30,41 @@ function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneE
     const kind = words.kinds[flight.kind];
     const label = flight.label === '' ? '' : `: ${flight.label}`;
     const fate = flight.lost ? ` (${words.legend.lost})` : '';
-    events.push({ at: flight.sentAt, lane: flight.from, text: `→ ${flight.to} ${kind}${label}${fate}`, flight: index, end: 'sent' });
+    events.push({
+      at: flight.sentAt,
+      lane: flight.from,
+      text: `→ ${flight.to} ${kind}${label}${fate}`,
+      flight: index,
+      end: 'sent',
+    });
     if (flight.endedAt === undefined || flight.lost) return;
-    events.push({ at: flight.endedAt, lane: flight.to, text: `← ${flight.from} ${kind}${label}`, flight: index, end: 'received' });
+    events.push({
+      at: flight.endedAt,
+      lane: flight.to,
+      text: `← ${flight.from} ${kind}${label}`,
+      flight: index,
+      end: 'received',
+    });
   });
   const plain = { flight: undefined, end: undefined };
   for (const { at, lane, role, term } of history.roles)
-    events.push({ at, lane, text: `${words.roles[role]}, ${words.transport.term(term)}`, ...plain });
-  for (const { at, lane, life } of history.lives) events.push({ at, lane, text: words.lives[life], ...plain });
-  for (const { at, lane, index } of history.applied) events.push({ at, lane, text: words.spaceTime.applied(index), ...plain });
+    events.push({
+      at,
+      lane,
+      text: `${words.roles[role]}, ${words.transport.term(term)}`,
+      ...plain,
+    });
+  for (const { at, lane, life } of history.lives)
+    events.push({ at, lane, text: words.lives[life], ...plain });
+  for (const { at, lane, index } of history.applied)
+    events.push({ at, lane, text: words.spaceTime.applied(index), ...plain });
   const order = new Map(events.map((event, index) => [event, index]));
-  return events.sort((a, b) => a.at - b.at || RANK[a.end ?? 'none'] - RANK[b.end ?? 'none'] || (order.get(a) ?? 0) - (order.get(b) ?? 0));
+  return events.sort(
+    (a, b) =>
+      a.at - b.at ||
+      RANK[a.end ?? 'none'] - RANK[b.end ?? 'none'] ||
+      (order.get(a) ?? 0) - (order.get(b) ?? 0),
+  );
 }
 
 /**
@@ -57,10 +81,14 @@ export function shivizText(history: SpaceTimeData, words: LocaleMessages): strin
     clocks.set(lane, clock);
     clock.set(lane, (clock.get(lane) ?? 0) + 1);
     if (flight !== undefined && end === 'received')
-      for (const [other, count] of carried.get(flight) ?? []) clock.set(other, Math.max(clock.get(other) ?? 0, count));
+      for (const [other, count] of carried.get(flight) ?? [])
+        clock.set(other, Math.max(clock.get(other) ?? 0, count));
     if (flight !== undefined && end === 'sent') carried.set(flight, new Map(clock));
     const told = Object.fromEntries([...clock].map(([name, count]) => [host(name), count]));
-    lines.push(oneLine(`${words.transport.now(at)} ${text}`), `${host(lane)} ${JSON.stringify(told)}`);
+    lines.push(
+      oneLine(`${words.transport.now(at)} ${text}`),
+      `${host(lane)} ${JSON.stringify(told)}`,
+    );
   }
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
 }

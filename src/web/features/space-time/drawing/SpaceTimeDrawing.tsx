@@ -3,25 +3,44 @@
 import type { JSX } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
-import type { FlightBundle, FlightLine } from '#web/features/space-time/drawing/space-time-flights.ts';
+import type {
+  FlightBundle,
+  FlightLine,
+} from '#web/features/space-time/drawing/space-time-flights.ts';
 import type { Lane, LaneSpan } from '#web/features/space-time/drawing/space-time-lanes.ts';
 import type { SpaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
 
 /** Half the height of a lane's band by role, px: a leader's is full, a follower's thin. */
-const HALF: Readonly<Record<LaneSpan['role'], number>> = { follower: 4, 'pre-candidate': 6, candidate: 7, leader: 10 };
+const HALF: Readonly<Record<LaneSpan['role'], number>> = {
+  follower: 4,
+  'pre-candidate': 6,
+  candidate: 7,
+  leader: 10,
+};
 /** Narrower spans have no word in them, px. */
 const WORD_MIN = 74;
 
 const spanText = ({ role, term }: LaneSpan, words: LocaleMessages): string =>
-  role === 'follower' ? words.transport.term(term) : words.spaceTime.stood(words.roles[role], words.transport.term(term));
+  role === 'follower'
+    ? words.transport.term(term)
+    : words.spaceTime.stood(words.roles[role], words.transport.term(term));
 
-function Span({ span, words }: { readonly span: LaneSpan; readonly words: LocaleMessages }): JSX.Element {
-  if (span.life === 'dead' || span.life === 'crashed') return <path className="lane-dead" d={`M${span.x} 0h${span.width}`} />;
+function Span({
+  span,
+  words,
+}: {
+  readonly span: LaneSpan;
+  readonly words: LocaleMessages;
+}): JSX.Element {
+  if (span.life === 'dead' || span.life === 'crashed')
+    return <path className="lane-dead" d={`M${span.x} 0h${span.width}`} />;
   const half = HALF[span.role];
   return (
-    <g className={`lane-span lane-${span.role} ${termClass(span.term)}${span.life === 'frozen' ? ' lane-frozen' : ''}`}>
+    <g
+      className={`lane-span lane-${span.role} ${termClass(span.term)}${span.life === 'frozen' ? ' lane-frozen' : ''}`}
+    >
       <rect x={span.x} y={-half} width={span.width} height={2 * half} rx={2} />
       <title>{spanText(span, words)}</title>
     </g>
@@ -29,7 +48,13 @@ function Span({ span, words }: { readonly span: LaneSpan; readonly words: Locale
 }
 
 /** What members were, in words: over the messages, which end on the lanes. */
-function LaneWords({ lane, words }: { readonly lane: Lane; readonly words: LocaleMessages }): JSX.Element {
+function LaneWords({
+  lane,
+  words,
+}: {
+  readonly lane: Lane;
+  readonly words: LocaleMessages;
+}): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y})`} aria-hidden>
       {lane.spans
@@ -37,7 +62,12 @@ function LaneWords({ lane, words }: { readonly lane: Lane; readonly words: Local
         .map((span) => ({ span, text: spanText(span, words) }))
         .filter(({ span, text }) => span.width > WORD_MIN + (text.length - 12) * 6)
         .map(({ span, text }) => (
-          <text key={`${span.x}.${span.role}.${span.term}`} className={`lane-word ${termClass(span.term)}`} x={span.x + 6} y={4}>
+          <text
+            key={`${span.x}.${span.role}.${span.term}`}
+            className={`lane-word ${termClass(span.term)}`}
+            x={span.x + 6}
+            y={4}
+          >
             {text}
           </text>
         ))}
@@ -58,16 +88,31 @@ function LaneRow({
 }): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y})`}>
-      <text className={lane.isClient ? 'lane-name lane-client' : 'lane-name'} x={scene.left - 12} y={4}>
+      <text
+        className={lane.isClient ? 'lane-name lane-client' : 'lane-name'}
+        x={scene.left - 12}
+        y={4}
+      >
         {label}
       </text>
       <g clipPath="url(#space-time-plot)">
         <path className="lane-line" d={`M${scene.left} 0H${scene.width}`} />
         {lane.spans.map((span) => (
-          <Span key={`${span.x}.${span.role}.${span.life}.${span.term}`} span={span} words={words} />
+          <Span
+            key={`${span.x}.${span.role}.${span.life}.${span.term}`}
+            span={span}
+            words={words}
+          />
         ))}
         {lane.saves.map((save, at) => (
-          <rect key={`${save.x}.${at}`} className="lane-save" x={save.x} y={11} width={save.width} height={4} />
+          <rect
+            key={`${save.x}.${at}`}
+            className="lane-save"
+            x={save.x}
+            y={11}
+            width={save.width}
+            height={4}
+          />
         ))}
         {lane.applied.map((applied) => (
           <g key={applied.index} className="lane-applied" transform={`translate(${applied.x} -13)`}>
@@ -92,7 +137,13 @@ interface RelatedEvents {
 
 const NOTHING: RelatedEvents = { causes: new Set(), effects: new Set() };
 
-function Bundle({ bundle, words }: { readonly bundle: FlightBundle; readonly words: LocaleMessages }): JSX.Element {
+function Bundle({
+  bundle,
+  words,
+}: {
+  readonly bundle: FlightBundle;
+  readonly words: LocaleMessages;
+}): JSX.Element {
   const { form, from, to, count } = bundle;
   return (
     <g className={`flight flight-${form} flight-bundle`}>
@@ -122,7 +173,11 @@ function Flight({ line, text, emphasis }: FlightProps): JSX.Element {
       <path className="flight-hit" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
       <path className="flight-line" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
       <g transform={`translate(${to.x} ${to.y}) scale(0.72)`}>
-        {lost ? <path className="msg-cross" d="M-6 -6L6 6M-6 6L6 -6" /> : <MessageGlyph form={form} />}
+        {lost ? (
+          <path className="msg-cross" d="M-6 -6L6 6M-6 6L6 -6" />
+        ) : (
+          <MessageGlyph form={form} />
+        )}
       </g>
       <title>{text}</title>
     </g>
@@ -160,7 +215,12 @@ export function SpaceTimeDrawing({
     >
       <defs>
         <clipPath id="space-time-plot">
-          <rect x={left - 3} y={-scene.height} width={Math.max(0, width - left - 12)} height={3 * scene.height} />
+          <rect
+            x={left - 3}
+            y={-scene.height}
+            width={Math.max(0, width - left - 12)}
+            height={3 * scene.height}
+          />
         </clipPath>
       </defs>
       {scene.terms.map((term) => (
@@ -188,7 +248,13 @@ export function SpaceTimeDrawing({
         </g>
       ))}
       {scene.lanes.map((lane) => (
-        <LaneRow key={lane.name} lane={lane} scene={scene} label={nameOf(lane.name)} words={words} />
+        <LaneRow
+          key={lane.name}
+          lane={lane}
+          scene={scene}
+          label={nameOf(lane.name)}
+          words={words}
+        />
       ))}
       {scene.ticks.map((tick) => (
         <g key={tick.x} className="timeline-tick" transform={`translate(${tick.x} ${bottom})`}>
@@ -229,7 +295,9 @@ export function SpaceTimeDrawing({
           <LaneWords key={lane.name} lane={lane} words={words} />
         ))}
       </g>
-      {scene.now !== undefined && <path className="space-time-now" d={`M${scene.now} 18V${bottom}`} />}
+      {scene.now !== undefined && (
+        <path className="space-time-now" d={`M${scene.now} 18V${bottom}`} />
+      )}
     </svg>
   );
 }

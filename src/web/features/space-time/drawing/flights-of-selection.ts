@@ -13,13 +13,18 @@ interface Related {
 }
 
 /** The test of a message; undefined where nothing is selected that messages concern. */
-export function concerns(selected: Selection | undefined, { causes, effects }: Related): ((flight: FlightRecord) => boolean) | undefined {
+export function concerns(
+  selected: Selection | undefined,
+  { causes, effects }: Related,
+): ((flight: FlightRecord) => boolean) | undefined {
   switch (selected?.type) {
     case 'member':
     case 'client':
       return ({ from, to }) => from === selected.name || to === selected.name;
     case 'link':
-      return ({ from, to }) => (from === selected.from && to === selected.to) || (from === selected.to && to === selected.from);
+      return ({ from, to }) =>
+        (from === selected.from && to === selected.to) ||
+        (from === selected.to && to === selected.from);
     case 'message':
     case 'event':
     case 'request':

@@ -42,17 +42,23 @@ export interface FlightFilter {
 const FLIGHTS_MAX = 260;
 const BUNDLE_ROOM = 14;
 
-const GROUP_FORMS: Readonly<Record<Exclude<FlightGroup, 'all' | 'lost'>, readonly MessageForm[]>> = {
-  append: ['append', 'ack', 'nack', 'snapshot'],
-  vote: ['vote', 'vote-yes', 'vote-no'],
-  client: ['client', 'client-answer'],
-  heartbeat: ['heartbeat'],
-};
+const GROUP_FORMS: Readonly<Record<Exclude<FlightGroup, 'all' | 'lost'>, readonly MessageForm[]>> =
+  {
+    append: ['append', 'ack', 'nack', 'snapshot'],
+    vote: ['vote', 'vote-yes', 'vote-no'],
+    client: ['client', 'client-answer'],
+    heartbeat: ['heartbeat'],
+  };
 
 /** Whether the filters ask for a flight. */
 export function isAskedFor(flight: FlightRecord, { only, group, text }: FlightFilter): boolean {
   if (only !== undefined && flight.from !== only && flight.to !== only) return false;
-  if (group === 'lost' ? !flight.lost : group !== 'all' && !GROUP_FORMS[group].includes(messageForm(flight.kind))) return false;
+  if (
+    group === 'lost'
+      ? !flight.lost
+      : group !== 'all' && !GROUP_FORMS[group].includes(messageForm(flight.kind))
+  )
+    return false;
   return text === '' || flight.label.toLowerCase().includes(text.toLowerCase());
 }
 
@@ -65,14 +71,27 @@ export function lineOf(
   yOf: ReadonlyMap<string, number>,
 ): FlightLine | undefined {
   const [y1, y2] = [yOf.get(flight.from), yOf.get(flight.to)];
-  if (y1 === undefined || y2 === undefined || flight.sentAt > Math.min(now, domain.to) || flight.sentAt < domain.from) return undefined;
+  if (
+    y1 === undefined ||
+    y2 === undefined ||
+    flight.sentAt > Math.min(now, domain.to) ||
+    flight.sentAt < domain.from
+  )
+    return undefined;
   const arrived = flight.endedAt !== undefined && flight.endedAt <= now;
   const end = arrived ? (flight.endedAt ?? now) : now;
   const from = { x: x(flight.sentAt), y: y1 };
   // A lost message ends half way; one that travels is drawn part of the way.
   const share = flight.lost && arrived ? 0.5 : arrived ? 1 : 0.7;
   const to = { x: x(end), y: round(y1 + (y2 - y1) * share) };
-  return { flight, form: messageForm(flight.kind), from, to, arrived, selected: isAskedFor(flight, filter) };
+  return {
+    flight,
+    form: messageForm(flight.kind),
+    from,
+    to,
+    arrived,
+    selected: isAskedFor(flight, filter),
+  };
 }
 
 /** What is drawn of the messages in sight. */
@@ -84,7 +103,10 @@ interface DrawnFlights {
 /** Under load what cannot be told apart is one line with its number. */
 export function bundled(lines: readonly FlightLine[]): DrawnFlights {
   if (lines.length <= FLIGHTS_MAX) return { flights: lines, bundles: [] };
-  const bundles = new Map<string, { form: MessageForm; from: Point; to: Point; count: number; line: FlightLine }>();
+  const bundles = new Map<
+    string,
+    { form: MessageForm; from: Point; to: Point; count: number; line: FlightLine }
+  >();
   const flights: FlightLine[] = [];
   for (const line of lines) {
     const { flight, form, from, to } = line;
@@ -97,7 +119,9 @@ export function bundled(lines: readonly FlightLine[]): DrawnFlights {
       bundle.to = to;
     }
   }
-  flights.push(...lines.filter(({ flight, selected }) => flight.lost && selected).slice(-FLIGHTS_MAX));
+  flights.push(
+    ...lines.filter(({ flight, selected }) => flight.lost && selected).slice(-FLIGHTS_MAX),
+  );
   const several: FlightBundle[] = [];
   for (const [key, { form, from, to, count, line }] of bundles) {
     if (count === 1) flights.push(line);

@@ -24,26 +24,44 @@ export interface Lane {
   /** Writes of the log. */
   readonly saves: readonly { readonly x: number; readonly width: number }[];
   /** Entries applied; `first` to `index` where several lie too close to be told apart. */
-  readonly applied: readonly { readonly x: number; readonly first: number; readonly index: number }[];
+  readonly applied: readonly {
+    readonly x: number;
+    readonly first: number;
+    readonly index: number;
+  }[];
 }
 
 /** Least width of a write, px: shorter ones would not be seen. */
 const SAVE_MIN = 2;
 /** Applied marks nearer than this are one, px. */
 const APPLIED_ROOM = 9;
-function spansOf(lane: string, history: SpaceTimeData, x: (at: number) => number, domain: Stretch): readonly LaneSpan[] {
+function spansOf(
+  lane: string,
+  history: SpaceTimeData,
+  x: (at: number) => number,
+  domain: Stretch,
+): readonly LaneSpan[] {
   const changes = [
-    ...history.roles.filter((r) => r.lane === lane).map(({ at, role, term }) => ({ at, role, term, life: undefined })),
-    ...history.lives.filter((l) => l.lane === lane).map(({ at, life }) => ({ at, role: undefined, term: undefined, life })),
+    ...history.roles
+      .filter((r) => r.lane === lane)
+      .map(({ at, role, term }) => ({ at, role, term, life: undefined })),
+    ...history.lives
+      .filter((l) => l.lane === lane)
+      .map(({ at, life }) => ({ at, role: undefined, term: undefined, life })),
   ].sort((a, b) => a.at - b.at);
   const spans: LaneSpan[] = [];
-  let state: { role: MemberRole; term: number; life: ProcessStatus } = { role: 'follower', term: 0, life: 'up' };
+  let state: { role: MemberRole; term: number; life: ProcessStatus } = {
+    role: 'follower',
+    term: 0,
+    life: 'up',
+  };
   const close = (from: number, to: number): void => {
     const [start, end] = [Math.max(from, domain.from), Math.min(to, domain.to)];
     if (end <= start) return;
     const last = spans.at(-1);
     // A member that asks for votes once more is what it was: one span, with one word in it.
-    const goesOn = last?.role === state.role && last.term === state.term && last.life === state.life;
+    const goesOn =
+      last?.role === state.role && last.term === state.term && last.life === state.life;
     if (goesOn) spans.splice(-1, 1, { ...last, width: round(x(end) - last.x) });
     else spans.push({ x: x(start), width: round(x(end) - x(start)), ...state });
   };
@@ -62,31 +80,52 @@ function spansOf(lane: string, history: SpaceTimeData, x: (at: number) => number
   return spans;
 }
 
-function appliedOf(lane: string, history: SpaceTimeData, x: (at: number) => number, domain: Stretch): Lane['applied'] {
+function appliedOf(
+  lane: string,
+  history: SpaceTimeData,
+  x: (at: number) => number,
+  domain: Stretch,
+): Lane['applied'] {
   const marks: { x: number; first: number; index: number }[] = [];
   for (const record of history.applied) {
     if (record.lane !== lane || record.at < domain.from || record.at > domain.to) continue;
     const place = x(record.at);
     const last = marks.at(-1);
-    if (last !== undefined && place - last.x < APPLIED_ROOM) last.index = Math.max(last.index, record.index);
+    if (last !== undefined && place - last.x < APPLIED_ROOM)
+      last.index = Math.max(last.index, record.index);
     else marks.push({ x: place, first: record.index, index: record.index });
   }
   return marks;
 }
 
 /** Writes of the log in sight, up to `now`. */
-function savesOf(lane: string, { saves }: SpaceTimeData, now: number, { x, domain }: SpaceTimeScale): Lane['saves'] {
+function savesOf(
+  lane: string,
+  { saves }: SpaceTimeData,
+  now: number,
+  { x, domain }: SpaceTimeScale,
+): Lane['saves'] {
   const left = x(domain.from);
   return saves
-    .filter((save) => save.lane === lane && (save.to ?? now) >= domain.from && save.from <= domain.to)
+    .filter(
+      (save) => save.lane === lane && (save.to ?? now) >= domain.from && save.from <= domain.to,
+    )
     .map((save) => {
       const from = Math.max(left, x(save.from));
-      return { x: from, width: round(Math.max(SAVE_MIN, x(Math.min(domain.to, save.to ?? now)) - from)) };
+      return {
+        x: from,
+        width: round(Math.max(SAVE_MIN, x(Math.min(domain.to, save.to ?? now)) - from)),
+      };
     });
 }
 
 /** The lane of a member or a client, up to `now`. */
-export function laneOf(lane: Pick<Lane, 'name' | 'isClient' | 'y'>, history: SpaceTimeData, now: number, scale: SpaceTimeScale): Lane {
+export function laneOf(
+  lane: Pick<Lane, 'name' | 'isClient' | 'y'>,
+  history: SpaceTimeData,
+  now: number,
+  scale: SpaceTimeScale,
+): Lane {
   const { x, domain } = scale;
   const { name, isClient } = lane;
   return {

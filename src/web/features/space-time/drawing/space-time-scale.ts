@@ -55,7 +55,12 @@ export interface TimeAxis {
   readonly gaps: readonly Stretch[];
 }
 
-function interpolate(knots: readonly Knot[], value: number, from: 'at' | 'drawn', to: 'at' | 'drawn'): number {
+function interpolate(
+  knots: readonly Knot[],
+  value: number,
+  from: 'at' | 'drawn',
+  to: 'at' | 'drawn',
+): number {
   let [low, high] = [0, knots.length - 1];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -66,7 +71,9 @@ function interpolate(knots: readonly Knot[], value: number, from: 'at' | 'drawn'
   const a = knots[low - 1];
   if (b === undefined) return 0;
   if (a === undefined || value >= b[from]) return b[to];
-  return b[from] === a[from] ? b[to] : a[to] + ((value - a[from]) / (b[from] - a[from])) * (b[to] - a[to]);
+  return b[from] === a[from]
+    ? b[to]
+    : a[to] + ((value - a[from]) / (b[from] - a[from])) * (b[to] - a[to]);
 }
 
 /**
@@ -108,11 +115,20 @@ export interface SpaceTimeScale {
  * @param span drawn time that is seen at once, µs
  * @param end drawn time at the right end, µs
  */
-export function spaceTimeScale(axis: TimeAxis, span: number, end: number, left: number, right: number): SpaceTimeScale {
+export function spaceTimeScale(
+  axis: TimeAxis,
+  span: number,
+  end: number,
+  left: number,
+  right: number,
+): SpaceTimeScale {
   const perMicro = Math.max(1, right - left) / Math.max(1, span);
   const begin = end - span;
   const x = (at: number): number => round(left + (axis.drawn(at) - begin) * perMicro);
-  const domain = { from: axis.instant(Math.max(0, begin)), to: axis.instant(Math.min(axis.length, end)) };
+  const domain = {
+    from: axis.instant(Math.max(0, begin)),
+    to: axis.instant(Math.min(axis.length, end)),
+  };
   const gaps = axis.gaps
     .map((gap) => {
       const from = Math.max(left, x(gap.from));

@@ -72,7 +72,8 @@ const BOTTOM = 30;
 const TERM_WORDS_PITCH = 42;
 /** Smallest distance between two labels of the axis, px. */
 const TICK_ROOM = 74;
-const isQuiet = (kind: MessageView['kind']): boolean => kind === 'heartbeat' || kind === 'heartbeat-ack';
+const isQuiet = (kind: MessageView['kind']): boolean =>
+  kind === 'heartbeat' || kind === 'heartbeat-ack';
 
 /** What happens and is worth its width: everything but heartbeats. */
 function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
@@ -88,14 +89,29 @@ function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
 
 /** The axis of what is known of the run up to an instant. */
 export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
-  return timeAxis(joinStretches(eventful(history, now)).map(({ from, to }) => ({ from, to: Math.min(to, Math.max(now, from)) })));
+  return timeAxis(
+    joinStretches(eventful(history, now)).map(({ from, to }) => ({
+      from,
+      to: Math.min(to, Math.max(now, from)),
+    })),
+  );
 }
 
 /** The scene of what is known of the run up to an instant. */
-export function spaceTimeScene(history: SpaceTimeData, view: SpaceTimeView, axis = axisOf(history, view.now)): SpaceTimeScene {
+export function spaceTimeScene(
+  history: SpaceTimeData,
+  view: SpaceTimeView,
+  axis = axisOf(history, view.now),
+): SpaceTimeScene {
   const { now, width, height } = view;
   const end = Math.min(view.end ?? axis.length, axis.length);
-  const scale = spaceTimeScale(axis, view.span, end, SPACE_TIME_LEFT, Math.max(SPACE_TIME_LEFT + 50, width - SPACE_TIME_RIGHT));
+  const scale = spaceTimeScale(
+    axis,
+    view.span,
+    end,
+    SPACE_TIME_LEFT,
+    Math.max(SPACE_TIME_LEFT + 50, width - SPACE_TIME_RIGHT),
+  );
   const { x, gaps, domain } = scale;
   const names = [
     ...history.clients.map((name) => ({ name, isClient: true })),
@@ -103,7 +119,9 @@ export function spaceTimeScene(history: SpaceTimeData, view: SpaceTimeView, axis
   ];
   const pitch = (height - TOP - BOTTOM) / Math.max(1, names.length);
   const yOf = new Map(names.map(({ name }, i) => [name, round(TOP + pitch * (i + 0.5))]));
-  const lanes = names.map(({ name, isClient }) => laneOf({ name, isClient, y: yOf.get(name) ?? 0 }, history, now, scale));
+  const lanes = names.map(({ name, isClient }) =>
+    laneOf({ name, isClient, y: yOf.get(name) ?? 0 }, history, now, scale),
+  );
   const lines = history.flights.flatMap((flight) => lineOf(flight, view, domain, x, yOf) ?? []);
   return {
     width,
@@ -121,25 +139,51 @@ export function spaceTimeScene(history: SpaceTimeData, view: SpaceTimeView, axis
   };
 }
 
-function termsOf(history: SpaceTimeData, x: (at: number) => number, domain: Stretch): readonly TermBand[] {
-  const leaderships = history.roles.filter(({ role, at }) => role === 'leader' && at <= domain.to).toSorted((a, b) => a.at - b.at);
-  const newest = leaderships.filter(({ term }, at) => leaderships.slice(0, at).every((earlier) => earlier.term < term));
+function termsOf(
+  history: SpaceTimeData,
+  x: (at: number) => number,
+  domain: Stretch,
+): readonly TermBand[] {
+  const leaderships = history.roles
+    .filter(({ role, at }) => role === 'leader' && at <= domain.to)
+    .toSorted((a, b) => a.at - b.at);
+  const newest = leaderships.filter(({ term }, at) =>
+    leaderships.slice(0, at).every((earlier) => earlier.term < term),
+  );
   return newest.flatMap(({ lane, at, term }, i) => {
-    const [from, to] = [Math.max(at, domain.from), Math.min(newest[i + 1]?.at ?? Infinity, domain.to)];
+    const [from, to] = [
+      Math.max(at, domain.from),
+      Math.min(newest[i + 1]?.at ?? Infinity, domain.to),
+    ];
     return to <= from ? [] : [{ term, leader: lane, x: x(from), width: round(x(to) - x(from)) }];
   });
 }
 
-function ticksOf(axis: TimeAxis, scale: SpaceTimeScale, width: number): readonly { readonly x: number; readonly at: number }[] {
+function ticksOf(
+  axis: TimeAxis,
+  scale: SpaceTimeScale,
+  width: number,
+): readonly { readonly x: number; readonly at: number }[] {
   const ticks: { x: number; at: number }[] = [];
-  const starts = [scale.domain.from, ...axis.gaps.map(({ to }) => to)].filter((at) => at >= scale.domain.from && at <= scale.domain.to);
+  const starts = [scale.domain.from, ...axis.gaps.map(({ to }) => to)].filter(
+    (at) => at >= scale.domain.from && at <= scale.domain.to,
+  );
   for (const at of starts) {
     const x = scale.x(at);
-    if (x >= SPACE_TIME_LEFT - 1 && x <= width - 40 && x - (ticks.at(-1)?.x ?? -Infinity) >= TICK_ROOM) ticks.push({ x, at });
+    if (
+      x >= SPACE_TIME_LEFT - 1 &&
+      x <= width - 40 &&
+      x - (ticks.at(-1)?.x ?? -Infinity) >= TICK_ROOM
+    )
+      ticks.push({ x, at });
   }
   // A long stretch without a pause has marks of its own.
   const last = ticks.at(-1);
-  for (let x = (last?.x ?? SPACE_TIME_LEFT) + 2 * TICK_ROOM; x < width - TICK_ROOM; x += 2 * TICK_ROOM) {
+  for (
+    let x = (last?.x ?? SPACE_TIME_LEFT) + 2 * TICK_ROOM;
+    x < width - TICK_ROOM;
+    x += 2 * TICK_ROOM
+  ) {
     const at = scale.instant(x);
     if (at <= (ticks.at(-1)?.at ?? -1)) break; // the axis ends before: little or nothing is known yet
     ticks.push({ x: round(x), at });

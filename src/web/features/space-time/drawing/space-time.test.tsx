@@ -4,7 +4,11 @@ import { describe, expect, it } from 'vitest';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
-import { joinStretches, spaceTimeScale, timeAxis } from '#web/features/space-time/drawing/space-time-scale.ts';
+import {
+  joinStretches,
+  spaceTimeScale,
+  timeAxis,
+} from '#web/features/space-time/drawing/space-time-scale.ts';
 import { isAskedFor } from '#web/features/space-time/drawing/space-time-flights.ts';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 
@@ -26,7 +30,10 @@ const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
   since: 0,
   members: ['etcd-1', 'etcd-2', 'etcd-3'],
   clients: ['you'],
-  flights: [flight(1), flight(2, { from: 'you', to: 'etcd-1', kind: 'call', sentAt: 996_000, endedAt: 1_000_000 })],
+  flights: [
+    flight(1),
+    flight(2, { from: 'you', to: 'etcd-1', kind: 'call', sentAt: 996_000, endedAt: 1_000_000 }),
+  ],
   roles: [{ lane: 'etcd-1', at: 300_000, role: 'leader', term: 2 }],
   lives: [{ lane: 'etcd-3', at: 2_000_000, life: 'dead' }],
   saves: [{ lane: 'etcd-2', from: 1_004_000, to: 1_006_000 }],
@@ -35,7 +42,14 @@ const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
 });
 
 const filter = { only: undefined, group: 'all', text: '' } as const;
-const view = { now: 2_500_000, span: 80_000, end: undefined, filter, width: 900, height: 400 } as const;
+const view = {
+  now: 2_500_000,
+  span: 80_000,
+  end: undefined,
+  filter,
+  width: 900,
+  height: 400,
+} as const;
 
 describe('the axis of the space-time diagram', () => {
   it('joins what nearly touches, and keeps quiet stretches apart', () => {
@@ -75,9 +89,10 @@ describe('the axis of the space-time diagram', () => {
 describe('the space-time diagram', () => {
   it('marks an instant once, also while nothing is known yet', () => {
     for (const now of [0, 100, 1_002_000]) {
-      const times = spaceTimeScene(history({ flights: [], roles: [], lives: [], saves: [], applied: [] }), { ...view, now }).ticks.map(
-        ({ at }) => at,
-      );
+      const times = spaceTimeScene(
+        history({ flights: [], roles: [], lives: [], saves: [], applied: [] }),
+        { ...view, now },
+      ).ticks.map(({ at }) => at);
       expect(new Set(times).size).toBe(times.length);
       expect(times.toSorted((a, b) => a - b)).toEqual(times);
     }
@@ -88,13 +103,19 @@ describe('the space-time diagram', () => {
     expect(scene.lanes.map((lane) => lane.name)).toEqual(['you', 'etcd-1', 'etcd-2', 'etcd-3']);
     const lane = (name: string): number => scene.lanes.find((each) => each.name === name)?.y ?? NaN;
     const append = scene.flights.find((line) => line.flight.id === 1);
-    expect(append).toMatchObject({ from: { y: lane('etcd-1') }, to: { y: lane('etcd-2') }, arrived: true });
+    expect(append).toMatchObject({
+      from: { y: lane('etcd-1') },
+      to: { y: lane('etcd-2') },
+      arrived: true,
+    });
     expect((append?.to.x ?? 0) - (append?.from.x ?? 0)).toBeGreaterThan(10);
   });
 
   it('ends a lost message half way, and one that travels at the present', () => {
     const scene = spaceTimeScene(
-      history({ flights: [flight(1, { lost: true }), flight(2, { sentAt: 2_499_000, endedAt: undefined })] }),
+      history({
+        flights: [flight(1, { lost: true }), flight(2, { sentAt: 2_499_000, endedAt: undefined })],
+      }),
       view,
     );
     const [lost, travelling] = scene.flights;
@@ -106,21 +127,35 @@ describe('the space-time diagram', () => {
     const scene = spaceTimeScene(history(), { ...view, now: 1_002_000 });
     expect(scene.flights.find((line) => line.flight.id === 1)).toMatchObject({ arrived: false });
     expect(scene.lanes.flatMap((lane) => lane.applied)).toEqual([]);
-    expect(scene.lanes.find((lane) => lane.name === 'etcd-3')?.spans.every((span) => span.life === 'up')).toBe(true);
+    expect(
+      scene.lanes.find((lane) => lane.name === 'etcd-3')?.spans.every((span) => span.life === 'up'),
+    ).toBe(true);
   });
 
   it('draws a member that asks for votes again and again as one span, and words of terms only where they stand clear of the lanes', () => {
-    const asks = (at: number): SpaceTimeData['roles'][number] => ({ at, lane: 'etcd-3', role: 'pre-candidate', term: 2 });
+    const asks = (at: number): SpaceTimeData['roles'][number] => ({
+      at,
+      lane: 'etcd-3',
+      role: 'pre-candidate',
+      term: 2,
+    });
     const roles = [asks(1_000_000), asks(1_400_000), asks(1_900_000)];
-    const scene = spaceTimeScene(history({ flights: [], roles, lives: [], saves: [], applied: [] }), view);
-    expect(scene.lanes.find((lane) => lane.name === 'etcd-3')?.spans.map(({ role }) => role)).toEqual(['follower', 'pre-candidate']);
+    const scene = spaceTimeScene(
+      history({ flights: [], roles, lives: [], saves: [], applied: [] }),
+      view,
+    );
+    expect(
+      scene.lanes.find((lane) => lane.name === 'etcd-3')?.spans.map(({ role }) => role),
+    ).toEqual(['follower', 'pre-candidate']);
     const spans = scene.lanes.find((lane) => lane.name === 'etcd-3')?.spans ?? [];
     for (const [at, span] of spans.entries())
-      if (at > 0) expect(span.x).toBeCloseTo((spans[at - 1]?.x ?? 0) + (spans[at - 1]?.width ?? 0), 0);
+      if (at > 0)
+        expect(span.x).toBeCloseTo((spans[at - 1]?.x ?? 0) + (spans[at - 1]?.width ?? 0), 0);
     const clear = [140, 200, 300, 500].map((height) => {
       const { lanes, hasTermWords } = spaceTimeScene(history(), { ...view, height });
       // Words of 18 px stand on the axis, which ends 24 px above the edge.
-      if (hasTermWords) expect(height - 24 - 18 - Math.max(...lanes.map(({ y }) => y))).toBeGreaterThanOrEqual(9);
+      if (hasTermWords)
+        expect(height - 24 - 18 - Math.max(...lanes.map(({ y }) => y))).toBeGreaterThanOrEqual(9);
       return hasTermWords;
     });
     expect(clear).toEqual([false, false, true, true]);
@@ -135,16 +170,21 @@ describe('the space-time diagram', () => {
   });
 
   it('is searched by member, kind and key', () => {
-    const asked = (changed: Partial<Parameters<typeof isAskedFor>[1]>, one: Partial<FlightRecord> = {}): boolean =>
-      isAskedFor(flight(1, one), { ...filter, ...changed });
-    expect([asked({}), asked({ only: 'etcd-3' }), asked({ group: 'vote' }), asked({ text: 'FOO' }), asked({ text: 'other' })]).toEqual([
+    const asked = (
+      changed: Partial<Parameters<typeof isAskedFor>[1]>,
+      one: Partial<FlightRecord> = {},
+    ): boolean => isAskedFor(flight(1, one), { ...filter, ...changed });
+    expect([
+      asked({}),
+      asked({ only: 'etcd-3' }),
+      asked({ group: 'vote' }),
+      asked({ text: 'FOO' }),
+      asked({ text: 'other' }),
+    ]).toEqual([true, false, false, true, false]);
+    expect([asked({ group: 'lost' }), asked({ group: 'lost' }, { lost: true })]).toEqual([
+      false,
       true,
-      false,
-      false,
-      true,
-      false,
     ]);
-    expect([asked({ group: 'lost' }), asked({ group: 'lost' }, { lost: true })]).toEqual([false, true]);
   });
 
   it('draws a crowd as lines with their number, and loses no lost message', () => {
@@ -163,7 +203,13 @@ describe('the space-time diagram', () => {
   });
 
   it('is the same drawing for the same history', () => {
-    const svg = renderToStaticMarkup(<SpaceTimeDrawing scene={spaceTimeScene(history(), view)} words={english} nameOf={(lane) => lane} />);
+    const svg = renderToStaticMarkup(
+      <SpaceTimeDrawing
+        scene={spaceTimeScene(history(), view)}
+        words={english}
+        nameOf={(lane) => lane}
+      />,
+    );
     expect(svg).toMatchSnapshot();
   });
 });

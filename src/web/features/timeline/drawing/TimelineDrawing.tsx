@@ -73,7 +73,11 @@ export function TimelineDrawing({
       ))}
       <path className="timeline-base" d={`M0 ${end}H${scene.width}`} />
       {scene.bands.map((band) => (
-        <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TIMELINE.labels})`}>
+        <g
+          key={band.term}
+          className={`band ${termClass(band.term)}`}
+          transform={`translate(${band.x} ${TIMELINE.labels})`}
+        >
           <rect className="band-waiting" width={band.width} height={TIMELINE.band} />
           {band.leaderX !== undefined && (
             <rect
@@ -92,9 +96,15 @@ export function TimelineDrawing({
           transform={`translate(${x} 0)`}
         >
           <title>{`${words.transport.marks[mark.kind]} ${mark.label}`}</title>
-          <path d={minor ? `M0 ${TIMELINE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`} />
+          <path
+            d={minor ? `M0 ${TIMELINE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`}
+          />
           {label !== undefined && (
-            <text x={label === 'left' ? -5 : 5} y={12} textAnchor={label === 'left' ? 'end' : 'start'}>
+            <text
+              x={label === 'left' ? -5 : 5}
+              y={12}
+              textAnchor={label === 'left' ? 'end' : 'start'}
+            >
               {words.transport.marks[mark.kind]}
             </text>
           )}
@@ -110,7 +120,11 @@ export function TimelineDrawing({
           TIMELINE.labels,
         );
         return (
-          <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TIMELINE.labels})`}>
+          <g
+            key={band.term}
+            className={`band ${termClass(band.term)}`}
+            transform={`translate(${band.x} ${TIMELINE.labels})`}
+          >
             <text x={x} y={y}>
               {text}
             </text>

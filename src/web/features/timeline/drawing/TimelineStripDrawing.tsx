@@ -2,7 +2,12 @@
 
 import type { JSX, KeyboardEvent } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { STRIP, type StripBranch, type StripFlag, type TimelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
+import {
+  STRIP,
+  type StripBranch,
+  type StripFlag,
+  type TimelineStrip,
+} from '#web/features/timeline/drawing/timeline-strip.ts';
 
 interface TimelineStripProps {
   readonly strip: TimelineStrip;
@@ -27,7 +32,11 @@ function asButton(label: string, press: () => void) {
   };
 }
 
-function Flag({ flag, words, onBookmark }: { readonly flag: StripFlag } & Pick<TimelineStripProps, 'words' | 'onBookmark'>): JSX.Element {
+function Flag({
+  flag,
+  words,
+  onBookmark,
+}: { readonly flag: StripFlag } & Pick<TimelineStripProps, 'words' | 'onBookmark'>): JSX.Element {
   const { bookmark, x, named } = flag;
   return (
     <g
@@ -54,7 +63,10 @@ function Branch({
   width,
   words,
   onBranch,
-}: { readonly shape: StripBranch; readonly width: number } & Pick<TimelineStripProps, 'words' | 'onBranch'>): JSX.Element {
+}: { readonly shape: StripBranch; readonly width: number } & Pick<
+  TimelineStripProps,
+  'words' | 'onBranch'
+>): JSX.Element {
   const { branch, from, to, y, indirect } = shape;
   const name = words.branches.name(branch.id, branch.name);
   const left = to > width - 110;
@@ -79,18 +91,39 @@ function Branch({
         d={`M${from} 0C${from} ${y} ${from} ${y} ${Math.min(from + 10, Math.max(from, to))} ${y}H${Math.max(to, from)}`}
       />
       <circle cx={Math.max(to, from)} cy={y} r={3.5} />
-      <text x={left ? Math.max(to, from) - 9 : Math.max(to, from) + 9} y={y + 4} textAnchor={left ? 'end' : 'start'}>
+      <text
+        x={left ? Math.max(to, from) - 9 : Math.max(to, from) + 9}
+        y={y + 4}
+        textAnchor={left ? 'end' : 'start'}
+      >
         {name}
       </text>
     </g>
   );
 }
 
-export function TimelineStripDrawing({ strip, words, onBookmark, onBranch }: TimelineStripProps): JSX.Element {
+export function TimelineStripDrawing({
+  strip,
+  words,
+  onBookmark,
+  onBranch,
+}: TimelineStripProps): JSX.Element {
   return (
-    <svg className="timeline-strip" width={strip.width} height={strip.height} role="group" aria-label={words.branches.title}>
+    <svg
+      className="timeline-strip"
+      width={strip.width}
+      height={strip.height}
+      role="group"
+      aria-label={words.branches.title}
+    >
       {strip.branches.map((shape) => (
-        <Branch key={shape.branch.id} shape={shape} width={strip.width} words={words} onBranch={onBranch} />
+        <Branch
+          key={shape.branch.id}
+          shape={shape}
+          width={strip.width}
+          words={words}
+          onBranch={onBranch}
+        />
       ))}
       {strip.flags.map((flag) => (
         <Flag key={flag.bookmark.id} flag={flag} words={words} onBookmark={onBookmark} />

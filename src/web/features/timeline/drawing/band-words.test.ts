@@ -6,7 +6,11 @@ import { english } from '#web/i18n/en/messages.ts';
 
 const SECOND = 1_000_000;
 const TOP = 18;
-const scene = timelineScene([{ type: 'term', term: 1, from: 0, leader: undefined, leaderFrom: undefined }], 5 * SECOND, 720);
+const scene = timelineScene(
+  [{ type: 'term', term: 1, from: 0, leader: undefined, leaderFrom: undefined }],
+  5 * SECOND,
+  720,
+);
 const [band] = scene.bands;
 
 const place = (...lines: readonly LinePoints[]): readonly [number, number] => {

@@ -27,7 +27,11 @@ const [ABOVE, BELOW] = [12, 5];
 /** A command is a small mark at the lower edge: its top, and half its width, px. */
 const COMMAND = { top: 21, half: 5 } as const;
 
-function bandText({ term, leader, leaderEnd }: TimelineBand, width: number, words: LocaleMessages): string {
+function bandText(
+  { term, leader, leaderEnd }: TimelineBand,
+  width: number,
+  words: LocaleMessages,
+): string {
   const led = leaderEnd === undefined ? words.transport.leads : words.transport.led;
   const whole = leader === undefined ? words.transport.term(term) : led(term, leader);
   if (width > whole.length * CHARACTER + 12) return whole;
@@ -36,12 +40,18 @@ function bandText({ term, leader, leaderEnd }: TimelineBand, width: number, word
 }
 
 /** Whether a line passes through a rectangle: what it has between the rectangle's sides is compared with its height. */
-function passes(line: LinePoints, [left, right]: readonly [number, number], [top, bottom]: readonly [number, number]): boolean {
+function passes(
+  line: LinePoints,
+  [left, right]: readonly [number, number],
+  [top, bottom]: readonly [number, number],
+): boolean {
   return line.some(([x, y], at) => {
     const [nextX, nextY] = line[at + 1] ?? [x, y];
     if (nextX < left || x > right) return false;
-    const heightAt = (place: number): number => (nextX === x ? y : y + ((nextY - y) * (place - x)) / (nextX - x));
-    const ends = nextX === x ? [y, nextY] : [heightAt(Math.max(left, x)), heightAt(Math.min(right, nextX))];
+    const heightAt = (place: number): number =>
+      nextX === x ? y : y + ((nextY - y) * (place - x)) / (nextX - x);
+    const ends =
+      nextX === x ? [y, nextY] : [heightAt(Math.max(left, x)), heightAt(Math.min(right, nextX))];
     return Math.min(...ends) < bottom && Math.max(...ends) > top;
   });
 }
@@ -58,17 +68,31 @@ export function bandWords(
   lines: readonly LinePoints[],
   top: number,
 ): BandWords {
-  const from = since !== undefined && since > band.x && since < band.x + band.width ? since - band.x : 0;
-  const cuts = marks.flatMap(({ x, minor }) => (minor || x - band.x <= from || x >= band.x + band.width ? [] : [x - band.x]));
+  const from =
+    since !== undefined && since > band.x && since < band.x + band.width ? since - band.x : 0;
+  const cuts = marks.flatMap(({ x, minor }) =>
+    minor || x - band.x <= from || x >= band.x + band.width ? [] : [x - band.x],
+  );
   const ends = [...cuts, band.width];
-  const places = [from, ...cuts].map((x, at) => ({ x, end: ends[at] ?? x, text: bandText(band, (ends[at] ?? x) - x, words) }));
-  const { x, end, text } = places.reduce((best, place) => (place.text.length > best.text.length ? place : best));
+  const places = [from, ...cuts].map((x, at) => ({
+    x,
+    end: ends[at] ?? x,
+    text: bandText(band, (ends[at] ?? x) - x, words),
+  }));
+  const { x, end, text } = places.reduce((best, place) =>
+    place.text.length > best.text.length ? place : best,
+  );
   const usual = { x: x + BEFORE, y: ROWS[0], text };
   const width = text.length * CHARACTER;
   const isFree = (left: number, y: number): boolean => {
     const sides = [band.x + left, band.x + left + width] as const;
-    const isOverCommand = y > COMMAND.top && commands.some((one) => one.x > sides[0] - COMMAND.half && one.x < sides[1] + COMMAND.half);
-    return !isOverCommand && lines.every((line) => !passes(line, sides, [top + y - ABOVE, top + y + BELOW]));
+    const isOverCommand =
+      y > COMMAND.top &&
+      commands.some((one) => one.x > sides[0] - COMMAND.half && one.x < sides[1] + COMMAND.half);
+    return (
+      !isOverCommand &&
+      lines.every((line) => !passes(line, sides, [top + y - ABOVE, top + y + BELOW]))
+    );
   };
   if (lines.length === 0) return usual;
   for (let left = usual.x; left === usual.x || left + width < end; left += STEP)

@@ -18,7 +18,12 @@ export interface BranchLanes {
   /** What both have in common, up to `x`. */
   readonly common: { readonly x: number; readonly y: number };
   /** Each branch from where they part to its head. */
-  readonly lanes: readonly { readonly y: number; readonly from: number; readonly to: number; readonly path: string }[];
+  readonly lanes: readonly {
+    readonly y: number;
+    readonly from: number;
+    readonly to: number;
+    readonly path: string;
+  }[];
   /** Where the divergence is marked; undefined if there is none. */
   readonly parting: number | undefined;
   readonly left: number;
@@ -32,7 +37,8 @@ const BEND = 18;
 export function branchLanes({ heads, forkedAt, parting }: BranchSpans, width: number): BranchLanes {
   const height = 76;
   const end = Math.max(1, ...heads);
-  const x = (at: number): number => round(LEFT + (Math.max(0, Math.min(at, end)) / end) * (width - LEFT - RIGHT));
+  const x = (at: number): number =>
+    round(LEFT + (Math.max(0, Math.min(at, end)) / end) * (width - LEFT - RIGHT));
   const middle = height / 2;
   const fork = x(Math.min(forkedAt, ...heads));
   const lanes = heads.map((head, at) => {
@@ -42,5 +48,12 @@ export function branchLanes({ heads, forkedAt, parting }: BranchSpans, width: nu
     const path = `M${fork} ${middle}C${round(fork + bend / 2)} ${middle} ${round(fork + bend / 2)} ${y} ${round(fork + bend)} ${y}H${to}`;
     return { y, from: fork, to, path };
   });
-  return { width, height, common: { x: fork, y: middle }, lanes, parting: parting === undefined ? undefined : x(parting), left: LEFT };
+  return {
+    width,
+    height,
+    common: { x: fork, y: middle },
+    lanes,
+    parting: parting === undefined ? undefined : x(parting),
+    left: LEFT,
+  };
 }

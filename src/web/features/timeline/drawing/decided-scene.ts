@@ -12,7 +12,11 @@ import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/ti
 type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
 
 export interface DecidedScene {
-  readonly lines: readonly { readonly line: DecidedLine; readonly path: string; readonly points: LinePoints }[];
+  readonly lines: readonly {
+    readonly line: DecidedLine;
+    readonly path: string;
+    readonly points: LinePoints;
+  }[];
   /** Where it was decided: the upper end of each steep place. */
   readonly steps: readonly { readonly at: number; readonly x: number; readonly y: number }[];
 }
@@ -23,7 +27,10 @@ export function decidedScene(
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
   rows: readonly [top: number, bottom: number],
 ): DecidedScene {
-  const x = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]).clamp(true);
+  const x = scaleLinear(
+    [...timelineDomain(head, now)],
+    [0, Math.max(1, width - TIMELINE_EDGE)],
+  ).clamp(true);
   const y = scaleLinear([0, 1], [rows[1], rows[0]]);
   const [from, to] = x.domain() as [number, number]; // a domain of two
   const drawn = line<Decided['curves'][number]['points'][number]>(
@@ -33,9 +40,17 @@ export function decidedScene(
   return {
     lines: curves.map(({ line: name, points }) => {
       // Of what is out of sight only the nearest point on each side.
-      const seen = points.filter((_, i) => (points[i + 1]?.at ?? Infinity) >= from && (points[i - 1]?.at ?? -Infinity) <= to);
-      return { line: name, path: drawn(seen) ?? '', points: seen.map(({ at, yes, of }) => [x(at), y(yes / of)] as const) };
+      const seen = points.filter(
+        (_, i) => (points[i + 1]?.at ?? Infinity) >= from && (points[i - 1]?.at ?? -Infinity) <= to,
+      );
+      return {
+        line: name,
+        path: drawn(seen) ?? '',
+        points: seen.map(({ at, yes, of }) => [x(at), y(yes / of)] as const),
+      };
     }),
-    steps: steps.filter(({ at }) => at >= from && at <= to).map((step) => ({ at: step.at, x: round(x(step.at)), y: round(y(step.to)) })),
+    steps: steps
+      .filter(({ at }) => at >= from && at <= to)
+      .map((step) => ({ at: step.at, x: round(x(step.at)), y: round(y(step.to)) })),
   };
 }

@@ -33,7 +33,11 @@ export interface TimelineScene {
   readonly width: number;
   readonly bands: readonly TimelineBand[];
   readonly marks: readonly TimelineMark[];
-  readonly commands: readonly { readonly x: number; readonly label: string; readonly later: boolean }[];
+  readonly commands: readonly {
+    readonly x: number;
+    readonly label: string;
+    readonly later: boolean;
+  }[];
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
   readonly playhead: number;
   /** Where the run ends so far: right of the playhead while the past is shown. */
@@ -64,11 +68,18 @@ export function timelineDomain(head: number, now = head): readonly [number, numb
 
 /** The instant (µs) at a place of the tape, `x` px from its left end: within the run so far. */
 export function timelineInstantAt(x: number, head: number, now: number, width: number): number {
-  const scale = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]);
+  const scale = scaleLinear(
+    [...timelineDomain(head, now)],
+    [0, Math.max(1, width - TIMELINE_EDGE)],
+  );
   return Math.round(Math.min(head, Math.max(0, scale.invert(x))));
 }
 
-function bandsOf(tape: readonly TimelineItem[], now: number, x: (at: number) => number): readonly TimelineBand[] {
+function bandsOf(
+  tape: readonly TimelineItem[],
+  now: number,
+  x: (at: number) => number,
+): readonly TimelineBand[] {
   const terms = tape.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
   return terms.flatMap((item, at) => {
     const from = x(item.from);
@@ -83,7 +94,10 @@ function bandsOf(tape: readonly TimelineItem[], now: number, x: (at: number) => 
         x: round(left),
         width: round(Math.max(0, to - left)),
         leaderX: leaderX === undefined ? undefined : round(leaderX),
-        leaderEnd: item.leaderTo === undefined || x(item.leaderTo) >= to ? undefined : round(Math.max(left, x(item.leaderTo))),
+        leaderEnd:
+          item.leaderTo === undefined || x(item.leaderTo) >= to
+            ? undefined
+            : round(Math.max(left, x(item.leaderTo))),
       },
     ];
   });
@@ -94,7 +108,9 @@ const ELECTION_MAX = 100_000;
 
 function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
   if (mark.kind !== 'election') return false;
-  return !tape.some((item) => item.type === 'term' && item.from >= mark.at && item.from <= mark.at + ELECTION_MAX);
+  return !tape.some(
+    (item) => item.type === 'term' && item.from >= mark.at && item.from <= mark.at + ELECTION_MAX,
+  );
 }
 
 /**
@@ -102,7 +118,13 @@ function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
  * @param head end of the run so far (µs), if an earlier instant is shown
  * @param since the earliest instant (µs) that can be gone to
  */
-export function timelineScene(tape: readonly TimelineItem[], now: number, width: number, head = now, since = 0): TimelineScene {
+export function timelineScene(
+  tape: readonly TimelineItem[],
+  now: number,
+  width: number,
+  head = now,
+  since = 0,
+): TimelineScene {
   const end = Math.max(now, head);
   const domain = timelineDomain(end, now);
   const scale = scaleLinear([...domain], [0, Math.max(1, width - TIMELINE_EDGE)]);
@@ -122,7 +144,13 @@ export function timelineScene(tape: readonly TimelineItem[], now: number, width:
       continue;
     }
     const right = x + LABEL_ROOM < Math.min(width, scale(end));
-    const label = right ? (x >= free ? 'right' : undefined) : x - LABEL_ROOM >= Math.max(0, free) ? 'left' : undefined;
+    const label = right
+      ? x >= free
+        ? 'right'
+        : undefined
+      : x - LABEL_ROOM >= Math.max(0, free)
+        ? 'left'
+        : undefined;
     if (label !== undefined) free = right ? x + LABEL_ROOM : x;
     marks.push({ mark: item, x: round(x), label, minor: false, later });
   }
@@ -131,7 +159,16 @@ export function timelineScene(tape: readonly TimelineItem[], now: number, width:
     .map((at) => ({ x: round(scale(at)), label: `${Number((at / 1_000_000).toFixed(2))} s` }));
   const begins = since > 0 && scale(since) > 0 ? round(scale(since)) : undefined;
   const [playhead, last] = [round(scale(now)), round(scale(end))];
-  return { width, bands: bandsOf(tape, end, scale), marks, commands, ticks, playhead, head: last, since: begins };
+  return {
+    width,
+    bands: bandsOf(tape, end, scale),
+    marks,
+    commands,
+    ticks,
+    playhead,
+    head: last,
+    since: begins,
+  };
 }
 
 /** An instant that is lit up, in px. */
@@ -141,8 +178,16 @@ export interface LitInstant {
 }
 
 /** Instants at their places on the tape: one for each half pixel and side, those that are not in sight left out. */
-export function litInstants(instants: readonly RelatedInstant[], head: number, now: number, width: number): readonly LitInstant[] {
-  const scale = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]);
+export function litInstants(
+  instants: readonly RelatedInstant[],
+  head: number,
+  now: number,
+  width: number,
+): readonly LitInstant[] {
+  const scale = scaleLinear(
+    [...timelineDomain(head, now)],
+    [0, Math.max(1, width - TIMELINE_EDGE)],
+  );
   const lit = new Map<string, LitInstant>();
   for (const { at, side } of instants) {
     const x = Math.round(scale(at) * 2) / 2;

@@ -44,7 +44,10 @@ export function timelineStrip(
   bookmarks: readonly BookmarkView[],
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
 ): TimelineStrip {
-  const scale = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]);
+  const scale = scaleLinear(
+    [...timelineDomain(head, now)],
+    [0, Math.max(1, width - TIMELINE_EDGE)],
+  );
   const inside = (at: number): number => round(Math.max(0, Math.min(width, scale(at))));
   let free = -Infinity;
   const flags = bookmarks
@@ -63,8 +66,20 @@ export function timelineStrip(
     const isAncestor = current?.parent === branch.id;
     const leaves = isAncestor ? current.forkedAt : branch.forkedAt;
     const indirect = (!isAncestor && branch.parent !== current?.id) || scale(leaves) < 0;
-    return { branch, from: inside(leaves), to: inside(Math.max(leaves, branch.head)), y: top + at * STRIP.row + STRIP.row / 2, indirect };
+    return {
+      branch,
+      from: inside(leaves),
+      to: inside(Math.max(leaves, branch.head)),
+      y: top + at * STRIP.row + STRIP.row / 2,
+      indirect,
+    };
   });
   const rows = shown.length + (flags.length === 0 ? 0 : 1);
-  return { width, height: rows * STRIP.row, flags, branches: shown, more: others.length - shown.length };
+  return {
+    width,
+    height: rows * STRIP.row,
+    flags,
+    branches: shown,
+    more: others.length - shown.length,
+  };
 }

@@ -16,9 +16,14 @@ const VIEWS: Readonly<Record<DataView, string>> = {
   v2: 'v2 keys',
 };
 
-const WATCHER_STATES: Readonly<Record<WatcherView['state'], string>> = { synced: 'synced', unsynced: 'catching up', victim: 'held up' };
+const WATCHER_STATES: Readonly<Record<WatcherView['state'], string>> = {
+  synced: 'synced',
+  unsynced: 'catching up',
+  victim: 'held up',
+};
 
-const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`;
+const plural = (count: number, one: string, many: string): string =>
+  `${count} ${count === 1 ? one : many}`;
 
 export const englishData = {
   title: 'Data views',
@@ -30,9 +35,19 @@ export const englishData = {
   close: 'Close',
   stop: 'Stop',
   line: 'Line',
-  run: { busy: 'running', ok: 'done', failed: (code: number): string => `failed, exit code ${code}` },
+  run: {
+    busy: 'running',
+    ok: 'done',
+    failed: (code: number): string => `failed, exit code ${code}`,
+  },
   lastLine: 'What the last click ran',
-  pages: { label: 'Pages', first: 'First', previous: 'Previous', next: 'Next', number: (page: number): string => `Page ${page}` },
+  pages: {
+    label: 'Pages',
+    first: 'First',
+    previous: 'Previous',
+    next: 'Next',
+    number: (page: number): string => `Page ${page}`,
+  },
   keys: {
     read: 'Read',
     serializable: 'its own store (serializable)',
@@ -45,7 +60,8 @@ export const englishData = {
     list: 'List',
     treeExplained: 'etcd has no folders: the tree is only the keys, split at each “/”.',
     names: 'Keys',
-    count: (count: number, revision: number): string => `${plural(count, 'key', 'keys')} at revision ${revision}`,
+    count: (count: number, revision: number): string =>
+      `${plural(count, 'key', 'keys')} at revision ${revision}`,
     found: (count: number): string => plural(count, 'match', 'matches'),
     empty: 'No keys yet. Put the first one.',
     none: 'No keys.',
@@ -56,11 +72,14 @@ export const englishData = {
     recount: 'Count again',
     emptyPage: 'No keys on this page.',
     skip: (folder: string): string => `Skip ${folder}`,
-    partialFolder: (name: string, count: number): string => `${name}, ${plural(count, 'key', 'keys')} on this page`,
-    readable: (ranges: readonly string[]): string => `Your roles let you read: ${ranges.join('; ')}`,
+    partialFolder: (name: string, count: number): string =>
+      `${name}, ${plural(count, 'key', 'keys')} on this page`,
+    readable: (ranges: readonly string[]): string =>
+      `Your roles let you read: ${ranges.join('; ')}`,
     noneReadable: 'Your roles do not let you read any keys.',
     enterPrefix: 'Enter a prefix that you are allowed to read.',
-    byPrefix: 'There is more than one page of keys, so the search matches only the start of a key, after the prefix.',
+    byPrefix:
+      'There is more than one page of keys, so the search matches only the start of a key, after the prefix.',
     scan: (text: string): string => `Scan for keys that contain “${text}”`,
     scanned: (matches: number, scanned: number, total: number): string =>
       `Scanned ${scanned} of ${plural(total, 'key', 'keys')}: ${plural(matches, 'match', 'matches')}`,
@@ -91,7 +110,8 @@ export const englishData = {
     gone: 'This key is no longer in this member’s store.',
     quorumWaits: 'Waiting for a majority to confirm…',
     quorumFailed: 'The quorum did not answer:',
-    quorumSaid: (revision: number): string => `A majority confirmed revision ${revision} for this read.`,
+    quorumSaid: (revision: number): string =>
+      `A majority confirmed revision ${revision} for this read.`,
   },
   history: {
     title: (key: string): string => `History of ${key}`,
@@ -104,12 +124,14 @@ export const englishData = {
     removed: 'removed',
     back: 'Put back',
     backLabel: (revision: number): string => `Put back the value of revision ${revision}`,
-    compacted: (revision: number): string => `Up to revision ${revision} a compaction kept only the newest value of each key.`,
+    compacted: (revision: number): string =>
+      `Up to revision ${revision} a compaction kept only the newest value of each key.`,
     newest: 'now',
     revision: (revision: number): string => `revision ${revision}`,
   },
   revisions: {
-    explained: 'Every change creates a new revision of the whole store. Move the slider to see the store as it was.',
+    explained:
+      'Every change creates a new revision of the whole store. Move the slider to see the store as it was.',
     slider: 'Revision',
     older: 'One revision back',
     newer: 'One revision forward',
@@ -119,8 +141,10 @@ export const englishData = {
     compactedExplained: 'This revision is gone: a compaction removed it on every member.',
     changes: (revision: number): string => `Changed by revision ${revision}`,
     noChanges: 'Nothing: the store begins here, or the change was compacted.',
-    someChanges: (shown: number): string => `Only the last ${shown} changes of this revision are shown.`,
-    costly: 'To report the changes of an old revision, etcd also reads every later change. This can be slow on a large store.',
+    someChanges: (shown: number): string =>
+      `Only the last ${shown} changes of this revision are shown.`,
+    costly:
+      'To report the changes of an old revision, etcd also reads every later change. This can be slow on a large store.',
     readChanges: 'Read the changes',
     whole: (revision: number): string => `The store at revision ${revision}`,
     empty: 'There were no keys.',
@@ -131,7 +155,8 @@ export const englishData = {
     marks: 'Changes by revision: a bar for each, its height says how many keys',
   },
   watchers: {
-    explained: 'A watch gets every change to its keys, in order and without gaps, from the member that it is connected to.',
+    explained:
+      'A watch gets every change to its keys, in order and without gaps, from the member that it is connected to.',
     none: 'Nobody is watching. Enter a key and watch it: the events appear in a terminal.',
     add: 'Watch something',
     key: 'Key',
@@ -145,11 +170,14 @@ export const englishData = {
     states: WATCHER_STATES,
     stateExplained: {
       synced: 'It has received every change so far.',
-      unsynced: 'It started at an older revision: the member is reading those changes from its store.',
+      unsynced:
+        'It started at an older revision: the member is reading those changes from its store.',
       victim: 'Its client reads too slowly, so events are waiting for it.',
     },
     position: (next: number, newest: number): string =>
-      next > newest ? `next: revision ${next}` : `next: revision ${next}, ${plural(newest - next + 1, 'revision', 'revisions')} behind`,
+      next > newest
+        ? `next: revision ${next}`
+        : `next: revision ${next}, ${plural(newest - next + 1, 'revision', 'revisions')} behind`,
     at: (member: string): string => `at ${member}`,
     since: (revision: number): string => `since revision ${revision}`,
     events: 'Events, newest first',
@@ -157,10 +185,18 @@ export const englishData = {
     before: 'before',
     after: 'after',
     ended: 'Ended by the member',
-    endedWhy: (client: string, reason: string): string => `${client}: ${reason === '' ? 'cancelled by its client' : reason}`,
-    countsExplained: 'etcd reports how many watchers each member has, but not who they are or what they watch.',
+    endedWhy: (client: string, reason: string): string =>
+      `${client}: ${reason === '' ? 'cancelled by its client' : reason}`,
+    countsExplained:
+      'etcd reports how many watchers each member has, but not who they are or what they watch.',
     noCounts: 'The members’ metrics are not available on their client ports.',
-    counts: { member: 'Member', watchers: 'Watchers', streams: 'Streams', slow: 'Behind', pending: 'Events waiting' },
+    counts: {
+      member: 'Member',
+      watchers: 'Watchers',
+      streams: 'Streams',
+      slow: 'Behind',
+      pending: 'Events waiting',
+    },
     range: {
       all: 'all keys',
       prefix: (key: string): string => `everything that starts with ${key}`,
@@ -169,7 +205,8 @@ export const englishData = {
     },
   },
   leases: {
-    explained: 'A lease keeps its keys alive as long as somebody renews it. Only the leader counts down.',
+    explained:
+      'A lease keeps its keys alive as long as somebody renews it. Only the leader counts down.',
     none: 'No leases. Grant one, then put a key with it.',
     noneThere: 'No leases.',
     some: (shown: number, count: number): string => `${shown} of ${count} leases are shown.`,
@@ -211,7 +248,13 @@ export const englishData = {
     removeCompare: (n: number): string => `Remove comparison ${n}`,
     removeOp: (branch: string, n: number): string => `Remove operation ${n} of “${branch}”`,
     target: 'What',
-    targets: { value: 'value', version: 'version', create: 'create revision', mod: 'mod revision', lease: 'lease' },
+    targets: {
+      value: 'value',
+      version: 'version',
+      create: 'create revision',
+      mod: 'mod revision',
+      lease: 'lease',
+    },
     relation: 'Relation',
     key: 'Key',
     operand: 'Value',
@@ -219,7 +262,8 @@ export const englishData = {
     ops: { put: 'put', get: 'get', del: 'delete', txn: 'transaction' },
     nested: (branch: string, n: number): string => `Transaction ${n} of “${branch}”`,
     gateway: 'The same for the JSON gateway',
-    gatewayExplained: 'etcdctl has no syntax for a transaction within a transaction, nor for comparing all keys that begin with a prefix.',
+    gatewayExplained:
+      'etcdctl has no syntax for a transaction within a transaction, nor for comparing all keys that begin with a prefix.',
     prefix: 'prefix',
     noCompare: 'Without a comparison the “then” list always runs.',
     noOps: 'Nothing.',
@@ -234,10 +278,15 @@ export const englishData = {
     response: (n: number): string => `Answer ${n}`,
     nothing: 'no output',
     presets: 'Start from',
-    presetNames: { create: 'create if absent', cas: 'compare and swap', guard: 'delete if unchanged' },
+    presetNames: {
+      create: 'create if absent',
+      cas: 'compare and swap',
+      guard: 'delete if unchanged',
+    },
   },
   members: {
-    explained: (voters: number, quorum: number): string => `${plural(voters, 'voter', 'voters')}: a majority is ${quorum}.`,
+    explained: (voters: number, quorum: number): string =>
+      `${plural(voters, 'voter', 'voters')}: a majority is ${quorum}.`,
     asked: (member: string): string => `as applied on ${member}`,
     name: 'Member',
     unstarted: 'added, not started',
@@ -261,10 +310,13 @@ export const englishData = {
     steps: 'Grow the cluster',
     add: (name: string): string => `Add ${name} as a learner`,
     addVoter: (name: string): string => `Add ${name} as a voter`,
-    addExplained: 'A learner gets the log but has no vote: the quorum stays as it is while it catches up.',
-    addVoterExplained: (quorum: number): string => `A voter counts at once, even before it is started: the majority will be ${quorum}.`,
+    addExplained:
+      'A learner gets the log but has no vote: the quorum stays as it is while it catches up.',
+    addVoterExplained: (quorum: number): string =>
+      `A voter counts at once, even before it is started: the majority will be ${quorum}.`,
     start: (name: string): string => `Start ${name}`,
-    startExplained: 'It starts with an empty disk and gets the log, or a snapshot, from the cluster.',
+    startExplained:
+      'It starts with an empty disk and gets the log, or a snapshot, from the cluster.',
     catching: (match: number, last: number): string => `It has ${match} of ${last} entries.`,
     caughtUp: 'It has the whole log.',
     promote: (name: string): string => `Promote ${name}`,
@@ -277,19 +329,22 @@ export const englishData = {
     leadLabel: (name: string): string => `Transfer leadership to ${name}`,
     replace: 'Replace',
     replaceLabel: (name: string): string => `Replace ${name}`,
-    replaceExplained: 'A dead member still counts towards the quorum. Remove it first, then add a new one, never the other way round.',
+    replaceExplained:
+      'A dead member still counts towards the quorum. Remove it first, then add a new one, never the other way round.',
     progress: 'The learner’s log',
     done: 'Nothing to do: every member is a voter.',
   },
   storage: {
-    explained: 'The database keeps every revision until it is compacted; its file shrinks only when it is defragmented.',
+    explained:
+      'The database keeps every revision until it is compacted; its file shrinks only when it is defragmented.',
     noAlarm: 'No alarm.',
     alarm: (member: string, alarm: string): string => `${alarm} on ${member}`,
     noSpace: 'The cluster accepts no more writes: compact, defragment each member, then disarm.',
     corrupt: 'The members’ data differs: the cluster accepts no more changes.',
     inUse: 'in use',
     free: 'free in the file',
-    of: (used: string, size: string, quota: string): string => `${used} in use, file ${size}, quota ${quota}`,
+    of: (used: string, size: string, quota: string): string =>
+      `${used} in use, file ${size}, quota ${quota}`,
     noQuota: 'none',
     untoldQuota: 'not reported',
     compact: 'Compact',
@@ -304,7 +359,8 @@ export const englishData = {
     next: 'Next step',
   },
   load: {
-    explained: 'Clients send requests at a fixed rate, whether or not earlier ones are answered. Times are in the cluster’s virtual time.',
+    explained:
+      'Clients send requests at a fixed rate, whether or not earlier ones are answered. Times are in the cluster’s virtual time.',
     clients: 'Clients',
     rate: 'Requests per second',
     mix: 'Mix',
@@ -326,19 +382,23 @@ export const englishData = {
     failed: 'failed',
     unknown: 'unknown',
     unknownExplained: 'a write whose answer was lost: it may have taken effect',
-    skipped: (count: number): string => `${plural(count, 'request was', 'requests were')} not sent: too many were already in progress.`,
+    skipped: (count: number): string =>
+      `${plural(count, 'request was', 'requests were')} not sent: too many were already in progress.`,
     perSecond: (n: string): string => `${n}/s`,
     ms: (n: string): string => `${n} ms`,
     kind: 'Kind',
     total: 'All',
     charts: 'Last minute of the load',
-    chartLabel: (what: string, now: string, max: string): string => `${what}: now ${now}, at most ${max}`,
+    chartLabel: (what: string, now: string, max: string): string =>
+      `${what}: now ${now}, at most ${max}`,
     presets: { gentle: 'gentle', mixed: 'mixed', heavy: 'heavy' },
     preset: 'Start from',
   },
   users: {
-    explained: 'Without authentication anyone can do anything. To turn it on you need a user named “root”.',
-    logged: 'etcd answers questions about users through its Raft log: asking adds some entries to it, and changes no data.',
+    explained:
+      'Without authentication anyone can do anything. To turn it on you need a user named “root”.',
+    logged:
+      'etcd answers questions about users through its Raft log: asking adds some entries to it, and changes no data.',
     askNow: 'Ask for users and roles',
     askAgain: 'Ask again',
     on: 'Authentication is on.',
@@ -365,7 +425,8 @@ export const englishData = {
     prefix: 'and all keys that start with it',
     removeUser: (name: string): string => `Delete user ${name}`,
     removeRole: (name: string): string => `Delete role ${name}`,
-    rolesOf: (roles: readonly string[]): string => (roles.length === 0 ? 'no role' : roles.join(', ')),
+    rolesOf: (roles: readonly string[]): string =>
+      roles.length === 0 ? 'no role' : roles.join(', '),
     as: 'Run commands as',
     nobody: 'nobody',
   },
@@ -374,7 +435,8 @@ export const englishData = {
     off: 'This cluster runs without --enable-v2.',
     newRun: 'New cluster with the v2 API',
     none: 'No v2 keys yet.',
-    truncated: (count: number): string => `Only the first ${count} keys are shown. Use curl to read the others.`,
+    truncated: (count: number): string =>
+      `Only the first ${count} keys are shown. Use curl to read the others.`,
     key: 'Path',
     value: 'Value',
     put: 'Set',

@@ -10,7 +10,8 @@ import { isUser } from '#web/i18n/user.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
-const entries = (count: number, index: number): string => (count > 1 ? `entries ${index - count + 1}–${index}` : `entry ${index}`);
+const entries = (count: number, index: number): string =>
+  count > 1 ? `entries ${index - count + 1}–${index}` : `entry ${index}`;
 const about = (label: string): string => (label === '' ? '' : `: ${label}`);
 const client = (name: string): string => (isUser(name) ? 'you' : name);
 
@@ -50,7 +51,9 @@ function raftStep(who: string, term: number | undefined, fact: FeedEvent): strin
     case 'became-leader':
       return `${who} has ${fact.votes} of ${fact.voters} votes and leads term ${term ?? '?'}.`;
     case 'became-follower':
-      return fact.lead === undefined ? `${who} waits for the leader of term ${term ?? '?'}.` : `${who} follows ${fact.lead}.`;
+      return fact.lead === undefined
+        ? `${who} waits for the leader of term ${term ?? '?'}.`
+        : `${who} follows ${fact.lead}.`;
     case 'stepped-down':
       return `${who} ${resignation(fact)}`;
     case 'vote-granted':
@@ -119,5 +122,6 @@ export const englishTold = {
   /** @param kind the message, as it is called */
   arrived: ({ from, to }: Pick<MessageView, 'from' | 'to'>, kind: string): string =>
     `From ${client(from)} to ${client(to)}: ${kind}, arrived.`,
-  sent: ({ from, to }: Pick<MessageView, 'from' | 'to'>, kind: string): string => `From ${client(from)} to ${client(to)}: ${kind}, sent.`,
+  sent: ({ from, to }: Pick<MessageView, 'from' | 'to'>, kind: string): string =>
+    `From ${client(from)} to ${client(to)}: ${kind}, sent.`,
 };

@@ -15,7 +15,11 @@ export function englishList(names: readonly string[]): string {
 }
 
 const entries = (count: number, index: number): string =>
-  count === 1 ? `entry ${index}` : count === 0 ? 'no entries' : `entries ${index - count + 1}–${index}`;
+  count === 1
+    ? `entry ${index}`
+    : count === 0
+      ? 'no entries'
+      : `entries ${index - count + 1}–${index}`;
 
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: 'the link is cut',
@@ -56,7 +60,10 @@ const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${ki
 function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
-      return { text: 'stepped down: it has not heard from a majority for a whole election timeout', rule: RULE.checkQuorum };
+      return {
+        text: 'stepped down: it has not heard from a majority for a whole election timeout',
+        rule: RULE.checkQuorum,
+      };
     case 'higher-term':
       return {
         text: `stepped down: ${fact.byMember ?? 'another member'} is in a newer term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
@@ -71,11 +78,17 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
   const refused = fact.pre ? `would not vote for ${fact.to}` : `refused to vote for ${fact.to}`;
   switch (fact.reason) {
     case 'already-voted':
-      return { text: `${refused}: it already voted for ${fact.votedFor ?? 'another member'} in this term`, rule: RULE.election };
+      return {
+        text: `${refused}: it already voted for ${fact.votedFor ?? 'another member'} in this term`,
+        rule: RULE.election,
+      };
     case 'log-behind':
       return { text: `${refused}: its own log is more up to date`, rule: RULE.upToDate };
     case 'lease':
-      return { text: `${refused}: it heard from ${fact.leader ?? 'a leader'} less than an election timeout ago`, rule: RULE.checkQuorum };
+      return {
+        text: `${refused}: it heard from ${fact.leader ?? 'a leader'} less than an election timeout ago`,
+        rule: RULE.checkQuorum,
+      };
     case 'lower-term':
       return { text: `${refused}: the request comes from an older term`, rule: RULE.terms };
   }
@@ -94,10 +107,22 @@ export function englishFact(item: FeedItem): FactSentence {
       };
     case 'became-follower':
       return fact.lead === undefined
-        ? { actor, text: `became a follower in term ${item.term ?? '?'}; it does not know the leader yet`, rule: RULE.terms }
-        : { actor, text: `follows ${fact.lead} as the leader of term ${item.term ?? '?'}`, rule: RULE.election };
+        ? {
+            actor,
+            text: `became a follower in term ${item.term ?? '?'}; it does not know the leader yet`,
+            rule: RULE.terms,
+          }
+        : {
+            actor,
+            text: `follows ${fact.lead} as the leader of term ${item.term ?? '?'}`,
+            rule: RULE.election,
+          };
     case 'became-pre-candidate':
-      return { actor, text: 'asks whether it could win an election, before it raises its term', rule: RULE.preVote };
+      return {
+        actor,
+        text: 'asks whether it could win an election, before it raises its term',
+        rule: RULE.preVote,
+      };
     case 'became-candidate':
       return {
         actor,
@@ -105,7 +130,11 @@ export function englishFact(item: FeedItem): FactSentence {
         rule: RULE.election,
       };
     case 'became-leader':
-      return { actor, text: `won term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`, rule: RULE.election };
+      return {
+        actor,
+        text: `won term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
+        rule: RULE.election,
+      };
     case 'stepped-down':
       return { actor, ...steppedDown(fact) };
     case 'vote-granted':
@@ -115,7 +144,11 @@ export function englishFact(item: FeedItem): FactSentence {
             text: `would vote for ${fact.to}: it is not hearing from a leader, and the candidate’s log is at least as up to date`,
             rule: RULE.preVote,
           }
-        : { actor, text: `voted for ${fact.to}: the candidate’s log is at least as up to date as its own`, rule: RULE.upToDate };
+        : {
+            actor,
+            text: `voted for ${fact.to}: the candidate’s log is at least as up to date as its own`,
+            rule: RULE.upToDate,
+          };
     case 'vote-refused':
       return { actor, ...voteRefused(fact) };
     case 'appended':
@@ -125,9 +158,17 @@ export function englishFact(item: FeedItem): FactSentence {
         rule: RULE.replication,
       };
     case 'replicated':
-      return { actor, text: `sent ${entries(fact.count, fact.index)} to ${englishList(fact.to)}`, rule: RULE.replication };
+      return {
+        actor,
+        text: `sent ${entries(fact.count, fact.index)} to ${englishList(fact.to)}`,
+        rule: RULE.replication,
+      };
     case 'acknowledged':
-      return { actor, text: `learned that ${fact.from} holds the log up to ${fact.index}`, rule: RULE.replication };
+      return {
+        actor,
+        text: `learned that ${fact.from} holds the log up to ${fact.index}`,
+        rule: RULE.replication,
+      };
     case 'append-refused':
       return {
         actor,
@@ -152,14 +193,28 @@ export function englishFact(item: FeedItem): FactSentence {
         text: `applied entry ${fact.index}${fact.label === '' ? '' : ` (${fact.label})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
       };
     case 'saved':
-      return { actor, text: `flushed ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`, rule: RULE.persistence };
+      return {
+        actor,
+        text: `flushed ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`,
+        rule: RULE.persistence,
+      };
     case 'forwarded':
-      return { actor, text: `is not the leader, so it forwarded ${fact.label} to ${fact.to}`, rule: RULE.clients };
+      return {
+        actor,
+        text: `is not the leader, so it forwarded ${fact.label} to ${fact.to}`,
+        rule: RULE.clients,
+      };
     case 'request':
-      return { actor: fact.client, text: `sent ${fact.label}${item.member === undefined ? '' : ` to ${item.member}`}` };
+      return {
+        actor: fact.client,
+        text: `sent ${fact.label}${item.member === undefined ? '' : ` to ${item.member}`}`,
+      };
     case 'answered':
       return fact.ok
-        ? { actor, text: `answered ${fact.client}: ${fact.label} is done${fact.revision > 0 ? `, revision ${fact.revision}` : ''}` }
+        ? {
+            actor,
+            text: `answered ${fact.client}: ${fact.label} is done${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+          }
         : { actor, text: `could not complete ${fact.label} for ${fact.client}: ${fact.error}` };
     case 'watch-created':
       return {
@@ -172,7 +227,10 @@ export function englishFact(item: FeedItem): FactSentence {
         text: `told ${whose(fact.client)} watch about ${fact.events === 1 ? 'one change' : `${fact.events} changes`}, revision ${fact.revision}`,
       };
     case 'watch-cancelled':
-      return { actor, text: `ended ${whose(fact.client)} watch${fact.reason === '' ? '' : `: ${fact.reason}`}` };
+      return {
+        actor,
+        text: `ended ${whose(fact.client)} watch${fact.reason === '' ? '' : `: ${fact.reason}`}`,
+      };
     case 'snapshot-sent':
       return {
         actor,
@@ -180,9 +238,17 @@ export function englishFact(item: FeedItem): FactSentence {
         rule: RULE.compaction,
       };
     case 'snapshot-applied':
-      return { actor, text: `replaced its state with a snapshot up to entry ${fact.index}`, rule: RULE.compaction };
+      return {
+        actor,
+        text: `replaced its state with a snapshot up to entry ${fact.index}`,
+        rule: RULE.compaction,
+      };
     case 'log-compacted':
-      return { actor, text: `dropped its log up to entry ${fact.index}: a snapshot holds it`, rule: RULE.compaction };
+      return {
+        actor,
+        text: `dropped its log up to entry ${fact.index}: a snapshot holds it`,
+        rule: RULE.compaction,
+      };
     case 'recovered':
       return {
         actor,
@@ -190,11 +256,16 @@ export function englishFact(item: FeedItem): FactSentence {
         rule: RULE.persistence,
       };
     case 'started':
-      return { actor, text: fact.incarnation > 1 ? `started again (run ${fact.incarnation})` : 'started' };
+      return {
+        actor,
+        text: fact.incarnation > 1 ? `started again (run ${fact.incarnation})` : 'started',
+      };
     case 'killed':
       return {
         actor,
-        text: fact.powerLoss ? 'lost power: what was not flushed is gone' : 'was killed: its memory is gone, its disk stays',
+        text: fact.powerLoss
+          ? 'lost power: what was not flushed is gone'
+          : 'was killed: its memory is gone, its disk stays',
       };
     case 'frozen':
       return { actor, text: 'was frozen: it is paused and does not know it' };
@@ -215,13 +286,23 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'stopped':
       return { actor, text: `exited: ${fact.reason}` };
     case 'partitioned':
-      return { actor: 'the network', text: `is cut: ${fact.sides.map((side) => englishList(side)).join(' | ')}` };
+      return {
+        actor: 'the network',
+        text: `is cut: ${fact.sides.map((side) => englishList(side)).join(' | ')}`,
+      };
     case 'healed':
       return { actor: 'the network', text: 'is whole again: everyone can reach everyone' };
     case 'message-lost':
       // The network is whole: it is not the one that lost it.
-      if (fact.reason === 'dead') return { actor: fact.to, text: `missed ${messageName(fact.kind)} from ${fact.from}: ${LOST.dead}` };
-      return { actor: 'the network', text: `lost ${messageName(fact.kind)} from ${fact.from} to ${fact.to}: ${LOST[fact.reason]}` };
+      if (fact.reason === 'dead')
+        return {
+          actor: fact.to,
+          text: `missed ${messageName(fact.kind)} from ${fact.from}: ${LOST.dead}`,
+        };
+      return {
+        actor: 'the network',
+        text: `lost ${messageName(fact.kind)} from ${fact.from} to ${fact.to}: ${LOST[fact.reason]}`,
+      };
     case 'command':
       return { actor: 'you', text: fact.line };
     case 'ticks-lost':
@@ -230,6 +311,9 @@ export function englishFact(item: FeedItem): FactSentence {
         text: `missed ${fact.count === 1 ? 'one tick' : `${fact.count} ticks`} while its disk was busy: its timers run late`,
       };
     case 'violated':
-      return { actor: 'the checker', text: `found a broken guarantee, “${englishPropertyName(fact.property)}”: ${fact.detail}` };
+      return {
+        actor: 'the checker',
+        text: `found a broken guarantee, “${englishPropertyName(fact.property)}”: ${fact.detail}`,
+      };
   }
 }

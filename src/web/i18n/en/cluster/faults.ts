@@ -33,7 +33,8 @@ const POINTS: Readonly<Record<string, string>> = {
   playAfterApply: 'after applying entries but before answering anyone',
 };
 
-const point = (name: string): string => (POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`);
+const point = (name: string): string =>
+  POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`;
 
 function diskPhrase({ name, value, text }: FaultSetting): string {
   const spiky = value.startsWith('spiky:') ? ', sometimes far longer,' : '';
@@ -47,7 +48,9 @@ function diskPhrase({ name, value, text }: FaultSetting): string {
     case 'failFsync':
       return value === 'true' ? 'fails every flush' : 'flushes again';
     case 'tear':
-      return value === 'false' ? 'will not tear a write' : `will keep ${value} bytes of an unflushed write when the power goes`;
+      return value === 'false'
+        ? 'will not tear a write'
+        : `will keep ${value} bytes of an unflushed write when the power goes`;
     case 'corrupt':
       return 'has a flipped bit: the checksum will show it at the next start';
     case 'corruptFile':
@@ -83,7 +86,8 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
   }
 }
 
-const phrases = (setting: string, say: (each: FaultSetting) => string): string => faultSettings(setting).map(say).join('; ');
+const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
+  faultSettings(setting).map(say).join('; ');
 
 const RECOVERY =
   'it will not start on this disk again. To get it back: etcdctl member remove it, play wipe its disk, etcdctl member add it, play start it';
@@ -108,17 +112,26 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
         rule: RULE.persistence,
       };
     case 'crashed':
-      return { actor, text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Its stored data is corrupt, so ${RECOVERY}` : ''}` };
+      return {
+        actor,
+        text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Its stored data is corrupt, so ${RECOVERY}` : ''}`,
+      };
     case 'disk-changed':
       return { actor: `${actor}’s disk`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
       return { actor: `${actor}’s clock`, text: phrases(fact.setting, clockPhrase) };
     case 'timer-set':
-      return { actor, text: `restarted its election timer: it fires after ${fact.ticks} ticks`, rule: RULE.election };
+      return {
+        actor,
+        text: `restarted its election timer: it fires after ${fact.ticks} ticks`,
+        rule: RULE.election,
+      };
     case 'client-changed':
       return {
         actor: fact.client,
-        text: fact.blind ? 'will retry everything that gets no answer' : 'will not retry what may already have been done',
+        text: fact.blind
+          ? 'will retry everything that gets no answer'
+          : 'will not retry what may already have been done',
         rule: RULE.clients,
       };
     case 'retried':
@@ -128,6 +141,9 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
         rule: RULE.clients,
       };
     case 'link-changed':
-      return { actor: `the link from ${fact.from} to ${fact.to}`, text: phrases(fact.setting, linkPhrase) };
+      return {
+        actor: `the link from ${fact.from} to ${fact.to}`,
+        text: phrases(fact.setting, linkPhrase),
+      };
   }
 }

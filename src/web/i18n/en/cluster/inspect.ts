@@ -14,7 +14,12 @@ const GROUPS: Readonly<Record<SafetyGroup, string>> = {
   stores: 'Stores',
 };
 
-const OUTCOMES: Readonly<Record<RequestOutcome, string>> = { waiting: 'waiting', done: 'done', failed: 'failed', 'given-up': 'given up' };
+const OUTCOMES: Readonly<Record<RequestOutcome, string>> = {
+  waiting: 'waiting',
+  done: 'done',
+  failed: 'failed',
+  'given-up': 'given up',
+};
 
 function stage({ kind, lane, origin }: LifeStage): string {
   switch (kind) {
@@ -75,23 +80,30 @@ export function bytesText(bytes: number): string {
 }
 
 const times = (count: number): string =>
-  count === 1 ? 'checked once' : count === 2 ? 'checked twice' : `checked ${count.toLocaleString('en')} times`;
+  count === 1
+    ? 'checked once'
+    : count === 2
+      ? 'checked twice'
+      : `checked ${count.toLocaleString('en')} times`;
 
 export const englishInspect = {
   message: {
     title: 'This message',
     field: (name: string): string => FIELDS[name] ?? name,
-    sent: (at: number, arrives: number): string => `sent at ${formatTime(at)} s, arrives at ${formatTime(arrives)} s`,
+    sent: (at: number, arrives: number): string =>
+      `sent at ${formatTime(at)} s, arrives at ${formatTime(arrives)} s`,
     actions: 'What can happen to it',
   },
   life: {
     title: 'The life of a request',
     choose: 'Which request',
     newest: 'Choose a request …',
-    empty: 'No request has been sent yet. Send one with “Request” (n), or type etcdctl in the terminal.',
+    empty:
+      'No request has been sent yet. Send one with “Request” (n), or type etcdctl in the terminal.',
     outcome: (outcome: RequestOutcome, micros: number | undefined): string =>
       `${OUTCOMES[outcome]}${micros === undefined ? '' : ` in ${durationText(micros)}`}`,
-    option: (label: string, at: number, outcome: RequestOutcome): string => `${formatTime(at)} ${label}, ${OUTCOMES[outcome]}`,
+    option: (label: string, at: number, outcome: RequestOutcome): string =>
+      `${formatTime(at)} ${label}, ${OUTCOMES[outcome]}`,
     stage,
     stageTime: (from: number, to: number | undefined): string =>
       to === undefined
@@ -110,7 +122,8 @@ export const englishInspect = {
       `term ${term}, vote ${vote ?? 'nobody'}, commit ${commit}`,
     stable: 'Flushed up to entry',
     timer: 'Election timer',
-    timerText: (elapsed: number, timeout: number, tick: number): string => `${elapsed} of ${timeout} ticks of ${durationText(tick)}`,
+    timerText: (elapsed: number, timeout: number, tick: number): string =>
+      `${elapsed} of ${timeout} ticks of ${durationText(tick)}`,
     voters: 'Voters',
     learners: 'Learners',
     transferee: 'Handing over to',
@@ -125,11 +138,13 @@ export const englishInspect = {
     clockText: (rate: number): string => (rate === 1 ? 'normal' : `runs at ${rate}×`),
     disk: 'Disk',
     wal: 'Write-ahead log',
-    walText: (segments: number, bytes: number): string => `${segments === 1 ? '1 segment' : `${segments} segments`}, ${bytesText(bytes)}`,
+    walText: (segments: number, bytes: number): string =>
+      `${segments === 1 ? '1 segment' : `${segments} segments`}, ${bytesText(bytes)}`,
     snapshot: 'Snapshot',
     snapshotText: (index: number): string => (index === 0 ? 'none' : `up to entry ${index}`),
     db: 'Database',
-    dbText: (total: number, used: number): string => `${bytesText(total)}, ${bytesText(used)} in use`,
+    dbText: (total: number, used: number): string =>
+      `${bytesText(total)}, ${bytesText(used)} in use`,
     latency: 'A flush takes',
     latencyText: (least: number, most: number): string =>
       least === most ? durationText(least) : `${durationText(least)} to ${durationText(most)}`,
@@ -140,7 +155,13 @@ export const englishInspect = {
     files: 'Files',
     log: 'Process log',
     level: 'Minimum level',
-    levels: { debug: 'debug', info: 'info', warn: 'warning', error: 'error', fatal: 'fatal' } satisfies Record<LogLevelName, string>,
+    levels: {
+      debug: 'debug',
+      info: 'info',
+      warn: 'warning',
+      error: 'error',
+      fatal: 'fatal',
+    } satisfies Record<LogLevelName, string>,
     search: 'Search the log',
     noLines: 'No lines match.',
     metrics: 'Metrics',
@@ -149,8 +170,10 @@ export const englishInspect = {
   },
   safety: {
     title: 'Guarantees',
-    kept: (checks: number): string => `Every guarantee has held so far: ${checks.toLocaleString('en')} checks.`,
-    broken: (count: number): string => (count === 1 ? 'A guarantee was broken.' : `${count} guarantees were broken.`),
+    kept: (checks: number): string =>
+      `Every guarantee has held so far: ${checks.toLocaleString('en')} checks.`,
+    broken: (count: number): string =>
+      count === 1 ? 'A guarantee was broken.' : `${count} guarantees were broken.`,
     /** What a check says of what it found, and of whom, as the command line prints it. */
     found: (members: readonly string[], index: number, detail: string): string =>
       `${members.join(' and ')}${index === 0 ? '' : `, index ${index}`}: ${detail}`,
@@ -162,7 +185,8 @@ export const englishInspect = {
     shows: 'The evidence',
     history: 'What clients asked for, and when it took effect',
     explained: '| when it took effect, in revision order · open on the right: outcome unknown',
-    historyLimit: (count: number, seconds: number): string => `Shows up to ${count} requests from the last ${seconds} s.`,
+    historyLimit: (count: number, seconds: number): string =>
+      `Shows up to ${count} requests from the last ${seconds} s.`,
     recordedSince: (since: number): string =>
       `This run was saved by an earlier version. Requests before ${formatTime(since)} s are not shown, and later results are not compared with them.`,
     commandLineOnly: 'checked only on the command line',
@@ -175,7 +199,8 @@ export const englishInspect = {
     interval: (from: number, to: number | undefined): string =>
       `${formatTime(from)} s to ${to === undefined ? '…' : `${formatTime(to)} s`}`,
     columns: { client: 'Client', operation: 'Operation', time: 'Time' },
-    breakHint: 'Every run is checked. To see a guarantee break, start a run that breaks a rule on purpose:',
+    breakHint:
+      'Every run is checked. To see a guarantee break, start a run that breaks a rule on purpose:',
     breakLine: 'play new --break commit-without-majority',
   },
 };

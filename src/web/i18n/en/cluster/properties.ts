@@ -12,7 +12,11 @@ export interface PropertyMessages {
 const RAFT = 'Raft, figure 3';
 
 export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessages>> = {
-  'election-safety': { name: 'Election safety', meaning: 'A term has at most one leader.', source: `${RAFT}, §5.2` },
+  'election-safety': {
+    name: 'Election safety',
+    meaning: 'A term has at most one leader.',
+    source: `${RAFT}, §5.2`,
+  },
   'leader-append-only': {
     name: 'Leader append-only',
     meaning: 'A leader never changes or removes entries of its own log; it only adds.',
@@ -20,7 +24,8 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
   'log-matching': {
     name: 'Log matching',
-    meaning: 'If two logs have an entry with the same index and term, everything before it is the same too.',
+    meaning:
+      'If two logs have an entry with the same index and term, everything before it is the same too.',
     source: `${RAFT}, §5.3`,
   },
   'leader-completeness': {
@@ -55,7 +60,8 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
   linearizability: {
     name: 'Linearizability',
-    meaning: 'Every request seems to happen at one instant between its start and its answer, and all clients see that order.',
+    meaning:
+      'Every request seems to happen at one instant between its start and its answer, and all clients see that order.',
     source: 'Raft §8; Herlihy and Wing',
   },
   'serializable-read': {
@@ -70,7 +76,8 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
   'monotone-revision': {
     name: 'Revisions only grow',
-    meaning: 'Once a client has seen a revision, its linearizable requests are never answered from an older one.',
+    meaning:
+      'Once a client has seen a revision, its linearizable requests are never answered from an older one.',
     source: 'etcd, KV API guarantees',
   },
   'lease-floor': {
@@ -78,7 +85,11 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
     meaning: 'A lease never expires before its time to live is over.',
     source: 'etcd, lease API',
   },
-  'v2-order': { name: 'v2 ordering', meaning: 'The indices of the v2 store only grow, for every client.', source: 'etcd v2 API' },
+  'v2-order': {
+    name: 'v2 ordering',
+    meaning: 'The indices of the v2 store only grow, for every client.',
+    source: 'etcd v2 API',
+  },
   'watch-filter': {
     name: 'Watch: only its own keys',
     meaning: 'A watch only gets changes to keys in its range.',

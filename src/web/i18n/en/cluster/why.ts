@@ -1,7 +1,13 @@
 /** Questions and reasons in English sentences, and the words of the panels that show them. */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
+import type {
+  BallotReason,
+  MissingReason,
+  SilenceReason,
+  WhyFact,
+  WhyQuestion,
+} from '#protocol/explain/why.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { RULE } from '#web/i18n/fact-sentence.ts';
 import { durationText } from '#web/i18n/measure.ts';
@@ -86,7 +92,8 @@ const MISSING: Readonly<Record<MissingReason, string>> = {
   missed: 'it was down when the leader last sent it a message, and another will follow',
 };
 
-const of = (n: number, word: string, many = `${word}s`): string => (n === 1 ? `1 ${word}` : `${n} ${many}`);
+const of = (n: number, word: string, many = `${word}s`): string =>
+  n === 1 ? `1 ${word}` : `${n} ${many}`;
 /** The word with its article, at the beginning of a sentence. */
 const a = (what: string): string => `${/^[aeiou]/.test(what) ? 'An' : 'A'} ${what}`;
 const client = (name: string): string => (name === 'you' ? 'your client' : name);
@@ -136,7 +143,9 @@ function question(asked: WhyQuestion): string {
     case 'lease':
       return `How long will lease ${asked.lease} last?`;
     case 'watch':
-      return asked.state === 'open' ? `What does the watch on ${asked.label} see?` : `Why did the watch on ${asked.label} end?`;
+      return asked.state === 'open'
+        ? `What does the watch on ${asked.label} see?`
+        : `Why did the watch on ${asked.label} end?`;
     case 'term':
       return `Why did term ${asked.term} begin?`;
     case 'forgotten':
@@ -144,7 +153,12 @@ function question(asked: WhyQuestion): string {
   }
 }
 
-function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { readonly type: 'member' }>): string {
+function memberQuestion({
+  member,
+  state,
+  term,
+  lead,
+}: Extract<WhyQuestion, { readonly type: 'member' }>): string {
   switch (state) {
     case 'leader':
       return `Why does ${member} lead term ${term}?`;
@@ -159,7 +173,9 @@ function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { re
     case 'behind':
       return `Why is ${member} behind?`;
     case 'follower':
-      return lead === undefined ? `Why is ${member} a follower?` : `Why does ${member} follow ${lead}?`;
+      return lead === undefined
+        ? `Why is ${member} a follower?`
+        : `Why does ${member} follow ${lead}?`;
     case 'dead':
       return `Why is ${member} down?`;
     case 'crashed':
@@ -169,7 +185,11 @@ function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { re
   }
 }
 
-function entryQuestion({ member, index, state }: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+function entryQuestion({
+  member,
+  index,
+  state,
+}: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
   switch (state) {
     case 'committed':
       return `Why is entry ${index} on ${member} committed?`;
@@ -195,13 +215,19 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
     case 'became-leader':
       return `Why did ${who} win term ${item.term ?? '?'}?`;
     case 'became-follower':
-      return fact.lead === undefined ? `Why did ${who} become a follower?` : `Why does ${who} follow ${fact.lead}?`;
+      return fact.lead === undefined
+        ? `Why did ${who} become a follower?`
+        : `Why does ${who} follow ${fact.lead}?`;
     case 'stepped-down':
       return `Why did ${who} step down?`;
     case 'vote-granted':
-      return fact.pre ? `Why would ${who} vote for ${fact.to}?` : `Why did ${who} vote for ${fact.to}?`;
+      return fact.pre
+        ? `Why would ${who} vote for ${fact.to}?`
+        : `Why did ${who} vote for ${fact.to}?`;
     case 'vote-refused':
-      return fact.pre ? `Why would ${who} not vote for ${fact.to}?` : `Why did ${who} refuse to vote for ${fact.to}?`;
+      return fact.pre
+        ? `Why would ${who} not vote for ${fact.to}?`
+        : `Why did ${who} refuse to vote for ${fact.to}?`;
     case 'append-refused':
       return `Why did ${fact.from} refuse an append?`;
     case 'truncated':
@@ -226,7 +252,8 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
 function reason(fact: WhyFact): WhySentence {
   switch (fact.type) {
     case 'happened': {
-      if (fact.item.fact.type === 'command') return { text: 'You gave the command', code: fact.item.fact.line };
+      if (fact.item.fact.type === 'command')
+        return { text: 'You gave the command', code: fact.item.fact.line };
       const { actor, text, rule } = englishFact(fact.item);
       return { text: `${actor} ${text}`, rule };
     }
@@ -234,7 +261,10 @@ function reason(fact: WhyFact): WhySentence {
       const what = `${KINDS[fact.kind]} from ${fact.from} to ${fact.to}`;
       if (fact.state === 'travels') return { text: `${a(what)} is on its way.` };
       const took = fact.micros === undefined ? '' : ` after ${durationText(fact.micros)}`;
-      return { text: fact.state === 'arrived' ? `${a(what)} arrived${took}.` : `The ${what} was lost${took}.` };
+      return {
+        text:
+          fact.state === 'arrived' ? `${a(what)} arrived${took}.` : `The ${what} was lost${took}.`,
+      };
     }
     case 'timed-out':
       return {
@@ -244,15 +274,23 @@ function reason(fact: WhyFact): WhySentence {
     case 'asked-to-campaign':
       return fact.by === 'visitor'
         ? { text: `You told ${fact.member} to time out now.` }
-        : { text: `The leader handed over to ${fact.member} and told it to campaign at once.`, rule: RULE.transfer };
+        : {
+            text: `The leader handed over to ${fact.member} and told it to campaign at once.`,
+            rule: RULE.transfer,
+          };
     case 'last-heard':
-      return { text: `${fact.member} last heard from ${fact.leader} ${durationText(fact.before)} earlier.` };
+      return {
+        text: `${fact.member} last heard from ${fact.leader} ${durationText(fact.before)} earlier.`,
+      };
     case 'never-heard':
       return { text: `${fact.member} had not heard of any leader since it started.` };
     case 'silent':
       return { text: `${silent(fact.member, fact.to, fact.reason)}.` };
     case 'pre-vote-won':
-      return { text: `${fact.granted} of ${fact.voters} would vote for ${fact.member}, so it raised its term.`, rule: RULE.preVote };
+      return {
+        text: `${fact.granted} of ${fact.voters} would vote for ${fact.member}, so it raised its term.`,
+        rule: RULE.preVote,
+      };
     case 'ballot':
       return {
         text: fact.pre
@@ -261,9 +299,14 @@ function reason(fact: WhyFact): WhySentence {
         rule: fact.pre ? RULE.preVote : RULE.election,
       };
     case 'no-ballot':
-      return { text: `${fact.voter} has not answered ${fact.candidate}: ${NO_BALLOT[fact.reason]}.` };
+      return {
+        text: `${fact.voter} has not answered ${fact.candidate}: ${NO_BALLOT[fact.reason]}.`,
+      };
     case 'majority':
-      return { text: `${fact.have} of ${fact.of} voted for it; a majority is ${fact.needed}.`, rule: RULE.election };
+      return {
+        text: `${fact.have} of ${fact.of} voted for it; a majority is ${fact.needed}.`,
+        rule: RULE.election,
+      };
     case 'voted-for':
       return {
         text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and has only one vote per term.`,
@@ -304,7 +347,10 @@ function reason(fact: WhyFact): WhySentence {
         text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.hears)}`}.`,
       };
     case 'follows':
-      return { text: `${fact.member} heard from ${fact.leader} as the leader of term ${fact.term}.`, rule: RULE.election };
+      return {
+        text: `${fact.member} heard from ${fact.leader} as the leader of term ${fact.term}.`,
+        rule: RULE.election,
+      };
     case 'holders':
       return {
         text: `${fact.holders.length === 0 ? `The leader knows of nobody who has entry ${fact.index} on disk` : `As far as the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}; a majority is ${fact.needed}.`,
@@ -346,16 +392,25 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.replication,
       };
     case 'backs-up':
-      return { text: `${fact.leader} goes back to ${fact.to} and tries again from there.`, rule: RULE.replication };
+      return {
+        text: `${fact.leader} goes back to ${fact.to} and tries again from there.`,
+        rule: RULE.replication,
+      };
     case 'conflict':
       return {
         text: `At ${fact.index} ${fact.member} had an entry of term ${fact.ownTerm}, the leader has one of term ${fact.newTerm}: the leader’s log wins.`,
         rule: RULE.replication,
       };
     case 'never-committed':
-      return { text: `The entries from ${fact.index} on were never committed, so nobody was told that they succeeded.`, rule: RULE.commit };
+      return {
+        text: `The entries from ${fact.index} on were never committed, so nobody was told that they succeeded.`,
+        rule: RULE.commit,
+      };
     case 'told-commit':
-      return { text: `${fact.leader} told ${fact.member} that everything up to ${fact.index} is committed.`, rule: RULE.replication };
+      return {
+        text: `${fact.leader} told ${fact.member} that everything up to ${fact.index} is committed.`,
+        rule: RULE.replication,
+      };
     case 'needs-snapshot':
       return {
         text: `${fact.member} needs the log from ${fact.next} on, and the leader’s log begins at ${fact.first}: what came before is in a snapshot.`,
@@ -389,7 +444,10 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.election,
       };
     case 'next-timeout':
-      return { text: `The next election timer to fire is ${fact.member}’s, in ${durationText(fact.micros)}.`, rule: RULE.election };
+      return {
+        text: `The next election timer to fire is ${fact.member}’s, in ${durationText(fact.micros)}.`,
+        rule: RULE.election,
+      };
     case 'blocked':
       return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
     case 'link-setting':
@@ -403,16 +461,27 @@ function reason(fact: WhyFact): WhySentence {
     case 'endpoint-silent':
       return { text: `It was sent to ${fact.member}, which ${DOWN[fact.reason]}.` };
     case 'held-by-network':
-      return { text: `The link between ${client(fact.client)} and ${fact.member} is cut: what was sent waits there.` };
+      return {
+        text: `The link between ${client(fact.client)} and ${fact.member} is cut: what was sent waits there.`,
+      };
     case 'waits-for-leader':
-      return { text: `${fact.member} does not know of a leader, so it has nowhere to send the request and holds it.`, rule: RULE.clients };
+      return {
+        text: `${fact.member} does not know of a leader, so it has nowhere to send the request and holds it.`,
+        rule: RULE.clients,
+      };
     case 'not-serving': {
       const why =
         fact.waitsFor === 'leader'
           ? 'it must first publish its name and address through the log, and does not know of a leader to send them to'
           : 'the entry that publishes its name and address is not applied yet';
-      const waiting = fact.held === 0 ? '' : ` ${fact.held === 1 ? 'One request is' : `${fact.held} requests are`} waiting there.`;
-      return { text: `${fact.member} is up but does not serve clients yet: ${why}.${waiting}`, rule: RULE.publish };
+      const waiting =
+        fact.held === 0
+          ? ''
+          : ` ${fact.held === 1 ? 'One request is' : `${fact.held} requests are`} waiting there.`;
+      return {
+        text: `${fact.member} is up but does not serve clients yet: ${why}.${waiting}`,
+        rule: RULE.publish,
+      };
     }
     case 'forwarded-to':
       return {
@@ -433,15 +502,22 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.readIndex,
       };
     case 'answer-on-the-way':
-      return { text: `${fact.member} has answered; the answer is on its way to ${client(fact.client)}.` };
+      return {
+        text: `${fact.member} has answered; the answer is on its way to ${client(fact.client)}.`,
+      };
     case 'streams':
       return { text: 'It is a stream: it stays open until somebody ends it.' };
     case 'error':
       return {
-        text: fact.effect === 'unknown' ? `“${fact.text}”: whether it took effect is not known, and it still might.` : `“${fact.text}”`,
+        text:
+          fact.effect === 'unknown'
+            ? `“${fact.text}”: whether it took effect is not known, and it still might.`
+            : `“${fact.text}”`,
       };
     case 'deadline':
-      return { text: `${Client(fact.client)} reached its timeout and gave up. Whether it took effect is not known.` };
+      return {
+        text: `${Client(fact.client)} reached its timeout and gave up. Whether it took effect is not known.`,
+      };
     case 'watch-from':
       return {
         text:
@@ -450,7 +526,9 @@ function reason(fact: WhyFact): WhySentence {
             : `It watches ${fact.key} from the moment it was created.`,
       };
     case 'compacted':
-      return { text: `Everything below revision ${fact.revision} is compacted on ${fact.member}: the changes that it asked for are gone.` };
+      return {
+        text: `Everything below revision ${fact.revision} is compacted on ${fact.member}: the changes that it asked for are gone.`,
+      };
     case 'closed-by-client':
       return { text: `${Client(fact.client)} ended it.` };
     case 'server-refused':
@@ -458,17 +536,24 @@ function reason(fact: WhyFact): WhySentence {
     case 'crash':
       return { text: `${fact.member} stopped with: ${fact.reason}` };
     case 'restart-helps':
-      return { text: `Its disk is still there: once restarted, ${fact.member} reads it back and catches up.`, rule: RULE.persistence };
+      return {
+        text: `Its disk is still there: once restarted, ${fact.member} reads it back and catches up.`,
+        rule: RULE.persistence,
+      };
     case 'key-state':
       return fact.value === undefined
         ? { text: `${fact.member} has no key ${fact.key} now.` }
-        : { text: `On ${fact.member} it is “${fact.value}”, written at revision ${fact.revision}, version ${fact.version}.` };
+        : {
+            text: `On ${fact.member} it is “${fact.value}”, written at revision ${fact.revision}, version ${fact.version}.`,
+          };
     case 'lease-state':
       return {
         text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${durationText(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
       };
     case 'lease-gone':
-      return { text: `${fact.member} has no such lease now: it was revoked, has expired, or is not granted yet.` };
+      return {
+        text: `${fact.member} has no such lease now: it was revoked, has expired, or is not granted yet.`,
+      };
   }
 }
 
@@ -478,8 +563,10 @@ export const englishWhy = {
   title: 'Why',
   /** Over the causal chain. */
   chain: 'How it came to this',
-  nothingSelected: 'Select anything to ask about it: a member, a message, an entry, or an event below.',
-  forgotten: 'It happened too long ago to be kept in memory. Go back on the timeline to see it again.',
+  nothingSelected:
+    'Select anything to ask about it: a member, a message, an entry, or an event below.',
+  forgotten:
+    'It happened too long ago to be kept in memory. Go back on the timeline to see it again.',
   noReasons: 'Nothing more is known about it.',
   letGo: 'Deselect',
   /** Before a reason that tells how something stood earlier. */

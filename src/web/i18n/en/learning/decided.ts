@@ -31,15 +31,18 @@ export const englishDecided = {
   /** Other latencies or election timeouts would have led elsewhere. */
   byChance: (at: number): string => `At ${formatTime(at)} s, by chance:`,
   /** What chance decides. */
-  drawn: 'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
+  drawn:
+    'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
   likely: (from: number, to: number): string =>
     `Before it, ${percentText(from)} of the replays end this way; after it, ${percentText(to)}.`,
   before: 'Go to just before',
-  beginning: (at: number): string => `As early as ${formatTime(at)} s, nearly every replay ended this way.`,
+  beginning: (at: number): string =>
+    `As early as ${formatTime(at)} s, nearly every replay ended this way.`,
   gradually: 'Not at one instant: it became likely little by little.',
   absent: 'This cannot be answered: that part of the run is no longer in memory.',
   failed: (detail: string): string => `The run could not be replayed: ${detail}`,
   lines: LINES,
-  replays: (count: number): string => `${count} replays. Above the timeline: how many end this way, starting from each instant`,
+  replays: (count: number): string =>
+    `${count} replays. Above the timeline: how many end this way, starting from each instant`,
   columns: { at: 'Instant', share: 'Replays that end this way' },
 };

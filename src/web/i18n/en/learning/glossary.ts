@@ -10,13 +10,19 @@ export const englishGlossary: Glossary = {
   },
   term: {
     name: 'term',
-    means: 'A number that rises with each election: it says which leader is the newest, and no term has two.',
+    means:
+      'A number that rises with each election: it says which leader is the newest, and no term has two.',
     found: String.raw`\bterms?\b`,
   },
-  candidate: { name: 'candidate', means: 'A member that asks the others for their votes.', found: String.raw`\bcandidates?\b` },
+  candidate: {
+    name: 'candidate',
+    means: 'A member that asks the others for their votes.',
+    found: String.raw`\bcandidates?\b`,
+  },
   'pre-candidate': {
     name: 'pre-candidate',
-    means: 'A member that first asks whether it could win, so that it does not disturb a leader that the others still hear from.',
+    means:
+      'A member that first asks whether it could win, so that it does not disturb a leader that the others still hear from.',
     found: String.raw`\bpre-(?:candidates?|votes?)\b`,
   },
   quorum: {
@@ -27,7 +33,8 @@ export const englishGlossary: Glossary = {
   },
   log: {
     name: 'log',
-    means: 'The list of all changes, in order; each member has a copy on its disk, and each change in it is an entry.',
+    means:
+      'The list of all changes, in order; each member has a copy on its disk, and each change in it is an entry.',
     found: String.raw`\blogs?\b`,
   },
   committed: {
@@ -37,12 +44,14 @@ export const englishGlossary: Glossary = {
   },
   applied: {
     name: 'applied',
-    means: 'The member has carried out the committed entry: the change is in the data that it answers from.',
+    means:
+      'The member has carried out the committed entry: the change is in the data that it answers from.',
     found: String.raw`\bappl(?:ied|ies)\b`,
   },
   heartbeat: {
     name: 'heartbeat',
-    means: 'A short message from the leader to say that it is still there; if none comes for a while, somebody asks for votes.',
+    means:
+      'A short message from the leader to say that it is still there; if none comes for a while, somebody asks for votes.',
     found: String.raw`\bheartbeats?\b`,
   },
   match: {
@@ -50,7 +59,11 @@ export const englishGlossary: Glossary = {
     means: 'The last entry that the leader knows is on this member’s disk.',
     found: String.raw`● match`,
   },
-  next: { name: 'next (▸)', means: 'The entry that the leader will send this member next.', found: String.raw`▸ next` },
+  next: {
+    name: 'next (▸)',
+    means: 'The entry that the leader will send this member next.',
+    found: String.raw`▸ next`,
+  },
   bootstrap: {
     name: 'bootstrap',
     means: 'The first entries of every log: they say who the members of the new cluster are.',
@@ -58,12 +71,14 @@ export const englishGlossary: Glossary = {
   },
   publish: {
     name: 'publish',
-    means: 'An entry that a member writes after starting, to tell the others its name and where clients can reach it.',
+    means:
+      'An entry that a member writes after starting, to tell the others its name and where clients can reach it.',
     found: String.raw`\bpublish(?:es)?\b`,
   },
   empty: {
     name: '∅',
-    means: 'An empty entry: a new leader writes one first, because committing it also commits everything before it.',
+    means:
+      'An empty entry: a new leader writes one first, because committing it also commits everything before it.',
     found: '∅',
   },
   snapshot: {
@@ -73,7 +88,8 @@ export const englishGlossary: Glossary = {
   },
   revision: {
     name: 'revision',
-    means: 'A number that rises with each change to the data; you can read the data as it was at an earlier one.',
+    means:
+      'A number that rises with each change to the data; you can read the data as it was at an earlier one.',
     found: String.raw`\brevisions?\b`,
   },
   lease: {

@@ -1,6 +1,10 @@
 /** What is said of a history that somebody brought, in English. */
 
-import type { HistoryAnswer, HistoryModel, HistoryPlace } from '#protocol/explain/client-history.ts';
+import type {
+  HistoryAnswer,
+  HistoryModel,
+  HistoryPlace,
+} from '#protocol/explain/client-history.ts';
 
 type Judged = Extract<HistoryAnswer, { readonly type: 'judged' }>;
 
@@ -21,24 +25,28 @@ export const englishHistory = {
       case 'linearizable':
         return 'Linearizable: there is an order of all operations that explains every answer.';
       case 'not linearizable':
-        if (operations.length === 1) return `Not linearizable: no order explains this one of ${count} operations, whatever the others did.`;
+        if (operations.length === 1)
+          return `Not linearizable: no order explains this one of ${count} operations, whatever the others did.`;
         return `Not linearizable: no order explains these ${operations.length} of ${count} operations. Remove any one of them, along with whatever saw its value, and an order exists.`;
       case 'undecided':
         return 'Undecided: the search gave up because there are too many possible orders.';
     }
   },
   explained: {
-    linearizable: '| when each could have taken effect · open on the right: nobody knows whether it happened',
+    linearizable:
+      '| when each could have taken effect · open on the right: nobody knows whether it happened',
     'not linearizable': '| the longest order found · red: none of these can be next',
     undecided: 'open on the right: nobody knows whether it happened',
   } satisfies Record<Judged['verdict'], string>,
   begins: (initial: readonly string[]): string => `Initial value: ${initial.join(' or ')}.`,
   shown: (shown: number, count: number): string => `The first ${shown} of ${count} operations.`,
-  failed: (line: number, message: string): string => `${line === 0 ? '' : `Line ${line}: `}${message}.`,
+  failed: (line: number, message: string): string =>
+    `${line === 0 ? '' : `Line ${line}: `}${message}.`,
   model: 'Checked against',
   initial: 'Initial value',
   initialHint: '0, text, nil; ? if unknown',
-  place: ({ by, begin, end }: HistoryPlace): string => `${by} ${begin}${end === undefined ? ', no answer' : ` to ${end}`}`,
+  place: ({ by, begin, end }: HistoryPlace): string =>
+    `${by} ${begin}${end === undefined ? ', no answer' : ` to ${end}`}`,
   guessed: 'whichever fits the operations',
   models: MODELS,
   process: (name: string): string => `process ${name}`,

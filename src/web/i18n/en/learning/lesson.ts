@@ -18,18 +18,23 @@ export const englishLesson = {
   link: 'This lesson, from this step',
   linkExplained: 'Whoever opens it starts where you are now.',
   linkQr: 'The link to this lesson as a QR code',
-  lost: (keys: string): string => `The cluster is as it should be, but a confirmed value is gone: ${keys}. Start this step again.`,
+  lost: (keys: string): string =>
+    `The cluster is as it should be, but a confirmed value is gone: ${keys}. Start this step again.`,
   again: 'Start again',
-  ownWay: (commands: number): string => (commands === 1 ? 'Your solution: one command' : `Your solution: ${commands} commands`),
-  knownWay: (commands: number): string => (commands === 1 ? 'Shortest known: one command' : `Shortest known: ${commands} commands`),
-  progress: 'Your progress stays in this browser. Save it as a file to take it with you; loading a file adds to what is there.',
+  ownWay: (commands: number): string =>
+    commands === 1 ? 'Your solution: one command' : `Your solution: ${commands} commands`,
+  knownWay: (commands: number): string =>
+    commands === 1 ? 'Shortest known: one command' : `Shortest known: ${commands} commands`,
+  progress:
+    'Your progress stays in this browser. Save it as a file to take it with you; loading a file adds to what is there.',
   saveProgress: 'Save my progress',
   readProgress: 'Load saved progress…',
   /** On paper, for teachers. */
   paper: 'For class: print the plan',
   sheet: 'For teachers',
   print: 'Print',
-  sheetWorking: (done: number, all: number): string => `The cluster is finding the answers: ${done} of ${all} lessons.`,
+  sheetWorking: (done: number, all: number): string =>
+    `The cluster is finding the answers: ${done} of ${all} lessons.`,
   sheetAbout:
     'Open the lesson, then press w to present it. A question waits until you show what happens: count the hands first. The times include reading and talking.',
   minutes: (minutes: number): string => `about ${minutes} min`,
@@ -63,7 +68,9 @@ export const englishLesson = {
   quiz: 'quiz',
   /** Of a quiz: how many questions were answered right on the first try. */
   score: (right: number, questions: number): string =>
-    right === questions ? `All ${questions} right on the first try.` : `${right} of ${questions} right on the first try.`,
+    right === questions
+      ? `All ${questions} right on the first try.`
+      : `${right} of ${questions} right on the first try.`,
   known: 'Right on the first try',
   lookAgain: 'Worth another look',
   unasked: 'Not answered yet',
@@ -73,7 +80,8 @@ export const englishLesson = {
   begin: 'Begin lesson 1',
   decline: 'Not now',
   goOn: (number: string): string => `Back to lesson ${number}`,
-  about: 'Each lesson takes about five minutes, on a real cluster. It asks before it explains, and the cluster has the answer.',
+  about:
+    'Each lesson takes about five minutes, on a real cluster. It asks before it explains, and the cluster has the answer.',
   done: 'done',
   begun: 'started',
   open: 'Begin',

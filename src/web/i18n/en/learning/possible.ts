@@ -19,14 +19,16 @@ const RULES: Readonly<Record<Rule, string>> = {
   'terms-never-fall': 'Terms never decrease within a log.',
   'one-past': 'Logs that share an entry agree on everything before it.',
   'one-leader': 'A term has one leader at most.',
-  'own-term': 'A member’s own term is never behind its log, and a leader is in the term that it leads.',
+  'own-term':
+    'A member’s own term is never behind its log, and a leader is in the term that it leads.',
   'leader-runs': 'A dead member does not lead.',
   'leader-has-its-term': 'A leader has all entries of its term.',
   'committed-stays': 'What is committed stays.',
   'majority-elects': 'A leader needs the votes of a majority whose logs are not ahead of its own.',
 };
 
-const entries = (from: number, to: number): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
+const entries = (from: number, to: number): string =>
+  from === to ? `entry ${from}` : `entries ${from} to ${to}`;
 
 export const englishPossible = {
   title: 'Can this happen?',
@@ -76,10 +78,14 @@ export const englishPossible = {
   part: 'The smallest part that is already impossible:',
   rules: RULES,
   breach: breachText,
-  elected: (term: number, leader: string, voters: readonly string[]): string => `Term ${term}: ${voters.join(', ')} elect ${leader}.`,
-  comesAlone: (name: string, term: number): string => `${name} moves to term ${term}: it asks for votes, but nobody hears it.`,
-  die: (names: readonly string[]): string => `${names.join(', ')} ${names.length === 1 ? 'dies' : 'die'}.`,
-  writes: (from: number, to: number): string => (to < from ? 'It writes nothing.' : `It writes ${entries(from, to)}.`),
+  elected: (term: number, leader: string, voters: readonly string[]): string =>
+    `Term ${term}: ${voters.join(', ')} elect ${leader}.`,
+  comesAlone: (name: string, term: number): string =>
+    `${name} moves to term ${term}: it asks for votes, but nobody hears it.`,
+  die: (names: readonly string[]): string =>
+    `${names.join(', ')} ${names.length === 1 ? 'dies' : 'die'}.`,
+  writes: (from: number, to: number): string =>
+    to < from ? 'It writes nothing.' : `It writes ${entries(from, to)}.`,
   reaches: (members: readonly string[], { length, commits }: Reach): string =>
     `${members.join(', ')} ${members.length === 1 ? 'gets' : 'get'} its log up to entry ${length}${commits ? ', which commits it' : ''}.`,
 };

@@ -12,7 +12,8 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
 };
 
 /** How many members are known to have the log up to an index, the leader among them. */
-const holders = ({ others }: DecisionPrompt, index: number): number => 1 + others.filter((other) => other.index >= index).length;
+const holders = ({ others }: DecisionPrompt, index: number): number =>
+  1 + others.filter((other) => other.index >= index).length;
 
 const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
@@ -25,13 +26,16 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string
     asked.entries.length === 0
       ? `${asked.from} leads term ${asked.term}, and asks whether your log has entry ${asked.place.index} of term ${asked.place.term}.`
       : `${asked.from} leads term ${asked.term}, and sends ${entries(asked)}, to follow entry ${asked.place.index} of term ${asked.place.term}.`,
-  'old-leader': ({ from, term, self }) => `${from} claims to be the leader of term ${term}. You are in term ${self.term}.`,
+  'old-leader': ({ from, term, self }) =>
+    `${from} claims to be the leader of term ${term}. You are in term ${self.term}.`,
   'other-leader': ({ from, term, self }) =>
     term > self.term
       ? `A message from ${from} carries term ${term}. You are in term ${self.term}.`
       : `${from} says that it leads term ${term}.`,
-  commit: ({ from, place }) => `${from} has stored everything up to entry ${place.index}. How far is the log committed?`,
-  refused: ({ from, place }) => `${from} refuses what you sent: it does not have your entry ${place.index}.`,
+  commit: ({ from, place }) =>
+    `${from} has stored everything up to entry ${place.index}. How far is the log committed?`,
+  refused: ({ from, place }) =>
+    `${from} refuses what you sent: it does not have your entry ${place.index}.`,
   snapshot: ({ from, place, self }) =>
     `${from} sends a snapshot of everything up to entry ${place.index}. Your log ends at ${self.last.index}.`,
   read: ({ from }) => `${from} has a client’s read request. How far must it apply the log first?`,
@@ -43,15 +47,24 @@ const IGNORE = { text: 'Say nothing', because: 'It will ask again.' };
 
 /** What can be done, and what speaks for it: good reasons and bad ones. */
 const CHOICES: Readonly<
-  Record<QuestionKind, Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>>
+  Record<
+    QuestionKind,
+    Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>
+  >
 > = {
   vote: {
-    grant: { text: 'Vote for it', because: 'I have not voted in this term, and its log is not behind mine.' },
+    grant: {
+      text: 'Vote for it',
+      because: 'I have not voted in this term, and its log is not behind mine.',
+    },
     refuse: { text: 'Refuse', because: 'I have already voted in this term, or my log is newer.' },
     ignore: { text: 'Say nothing', because: 'There is a leader, or that term is over.' },
   },
   'pre-vote': {
-    grant: { text: 'Yes, I would', because: 'I am not hearing from a leader either, and its log is not behind mine.' },
+    grant: {
+      text: 'Yes, I would',
+      because: 'I am not hearing from a leader either, and its log is not behind mine.',
+    },
     refuse: { text: 'No', because: 'My log is newer.' },
     ignore: { text: 'Say nothing', because: 'There is a leader.' },
   },
@@ -63,7 +76,10 @@ const CHOICES: Readonly<
   append: {
     append: { text: 'Store what it sends', because: 'I have the preceding entry.' },
     refuse: { text: 'Refuse', because: 'I do not have the preceding entry.' },
-    acknowledge: { text: 'Say yes, and store nothing', because: 'That is faster. There is time for it later.' },
+    acknowledge: {
+      text: 'Say yes, and store nothing',
+      because: 'That is faster. There is time for it later.',
+    },
     ignore: IGNORE,
   },
   'old-leader': {
@@ -79,7 +95,10 @@ const CHOICES: Readonly<
   },
   commit: {},
   refused: {
-    resend: { text: 'Go back, and send earlier entries too', because: 'Further back our logs agree.' },
+    resend: {
+      text: 'Go back, and send earlier entries too',
+      because: 'Further back our logs agree.',
+    },
     count: { text: 'Count it anyway', because: 'It will have them soon.' },
     ignore: IGNORE,
   },
@@ -94,8 +113,14 @@ const CHOICES: Readonly<
     ignore: IGNORE,
   },
   proposal: {
-    append: { text: 'Append it and send it to everyone', because: 'It counts once a majority has it.' },
-    commit: { text: 'Append it and call it committed', because: 'I lead: what I write is decided.' },
+    append: {
+      text: 'Append it and send it to everyone',
+      because: 'It counts once a majority has it.',
+    },
+    commit: {
+      text: 'Append it and call it committed',
+      because: 'I lead: what I write is decided.',
+    },
     ignore: { text: 'Drop it', because: 'The client can try again.' },
   },
   'timeout-now': {
@@ -117,7 +142,8 @@ const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['a
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
-  if (kind === 'commit') return index === self.commit ? `Up to entry ${index}, as before` : `Up to entry ${index}`;
+  if (kind === 'commit')
+    return index === self.commit ? `Up to entry ${index}, as before` : `Up to entry ${index}`;
   return choicesOf(asked)[does]?.text ?? does;
 }
 
@@ -128,27 +154,39 @@ const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = 
       ? 'You had not voted in this term, and its log is not behind yours.'
       : 'You are not hearing from a leader, and its log is not behind yours.',
   again: () => 'You already voted for it in this term. Saying so again changes nothing.',
-  'voted-for-other': ({ self }) => `Your vote in this term went to ${self.vote ?? 'another member'}. You have one vote per term.`,
+  'voted-for-other': ({ self }) =>
+    `Your vote in this term went to ${self.vote ?? 'another member'}. You have one vote per term.`,
   'follows-a-leader': ({ self }) => `${self.lead ?? 'Another member'} already leads this term.`,
-  'log-not-up-to-date': () => 'Your log is newer. Whoever leads must have everything that is committed.',
+  'log-not-up-to-date': () =>
+    'Your log is newer. Whoever leads must have everything that is committed.',
   'lower-term': ({ term }) => `Term ${term} is over.`,
-  'in-lease': ({ self }) => `You heard from ${self.lead ?? 'a leader'} a moment ago. While there is a leader, nobody elects another.`,
+  'in-lease': ({ self }) =>
+    `You heard from ${self.lead ?? 'a leader'} a moment ago. While there is a leader, nobody elects another.`,
   fits: () => 'Your log has the preceding entry.',
-  conflict: () => 'Your log has the preceding entry. What came after it was never committed, and is replaced.',
+  conflict: () =>
+    'Your log has the preceding entry. What came after it was never committed, and is replaced.',
   'has-it-all': () => 'You have it all already, and say so.',
-  'no-match': ({ place }) => `Your entry ${place.index} is a different one: the logs agree only further back.`,
-  gap: ({ self }) => `Your log ends at ${self.last.index}. An entry cannot be added without the one before it.`,
-  'old-term': ({ term, from }) => `Term ${term} is over, and its messages no longer count. Your answer lets ${from} know.`,
+  'no-match': ({ place }) =>
+    `Your entry ${place.index} is a different one: the logs agree only further back.`,
+  gap: ({ self }) =>
+    `Your log ends at ${self.last.index}. An entry cannot be added without the one before it.`,
+  'old-term': ({ term, from }) =>
+    `Term ${term} is over, and its messages no longer count. Your answer lets ${from} know.`,
   'higher-term': ({ term }) => `Term ${term} has begun. Whoever leads an earlier one steps down.`,
   elected: ({ from }) => `A majority has elected ${from} in this term.`,
-  majority: ({ kind }) => (kind === 'votes' ? 'A majority supports you.' : 'A majority has it on disk.'),
-  'no-majority': ({ kind }) => (kind === 'votes' ? 'You do not have a majority yet.' : 'No majority has more than that.'),
+  majority: ({ kind }) =>
+    kind === 'votes' ? 'A majority supports you.' : 'A majority has it on disk.',
+  'no-majority': ({ kind }) =>
+    kind === 'votes' ? 'You do not have a majority yet.' : 'No majority has more than that.',
   lost: () => 'A majority is against you.',
-  'older-term': () => 'A majority has it, but it is from an earlier term: it is committed only along with an entry of your own.',
+  'older-term': () =>
+    'A majority has it, but it is from an earlier term: it is committed only along with an entry of your own.',
   'goes-back': () => 'Somewhere further back your logs agree. From there on it copies yours.',
   behind: () => 'The leader no longer has the entries that you lack.',
-  'may-be-deposed': () => 'Another member may be leading without your knowing. A majority has to confirm that it still follows you.',
-  'first-commit': () => 'You have committed nothing in your term yet, so you may not know all that is committed.',
+  'may-be-deposed': () =>
+    'Another member may be leading without your knowing. A majority has to confirm that it still follows you.',
+  'first-commit': () =>
+    'You have committed nothing in your term yet, so you may not know all that is committed.',
   'leader-appends': () => 'An entry is committed once a majority has it.',
   'handing-over': () => 'You are handing over, and take no more writes.',
   'asked-by-leader': () => 'The leader asks for it, so there is no timer to wait for.',
@@ -184,7 +222,9 @@ function harmless(kind: QuestionKind, does: DecisionName | undefined): string {
       ? 'Nothing breaks: at worst there is an election that nobody needed.'
       : 'Nothing breaks: the election takes longer.';
   if (kind === 'append') return 'Nothing breaks: the leader goes back, and sends them again.';
-  return kind === 'commit' ? 'Nothing breaks: it is committed a little later.' : 'Nothing breaks: it takes a little longer.';
+  return kind === 'commit'
+    ? 'Nothing breaks: it is committed a little later.'
+    : 'Nothing breaks: it takes a little longer.';
 }
 
 export const englishTakeover = {
@@ -196,9 +236,11 @@ export const englishTakeover = {
   players: 'Players',
   player: (number: number): string => `Player ${number}`,
   nameOf: (number: number): string => `Name of player ${number}`,
-  score: (right: number, answers: number): string => (answers === 0 ? '' : `${right} of ${answers} right`),
+  score: (right: number, answers: number): string =>
+    answers === 0 ? '' : `${right} of ${answers} right`,
   round: (round: number): string => `Decision ${round}`,
-  waits: 'Time runs until a message needs your decision: when a client writes, or when somebody wants to lead.',
+  waits:
+    'Time runs until a message needs your decision: when a client writes, or when somebody wants to lead.',
   paused: 'Time is paused.',
   past: 'This is the past. Go back to the present to decide, or let time run from here.',
   down: (member: string): string => `${member} is not running, so it gets no messages.`,
@@ -215,13 +257,16 @@ export const englishTakeover = {
   choice: choiceText,
   chosen: (asked: DecisionPrompt, chosen: ManualAction): string => `${choiceText(asked, chosen)}.`,
   because: (asked: DecisionPrompt, { does, index = 0 }: ManualAction): string =>
-    asked.kind === 'commit' ? `${holders(asked, index)} of ${asked.others.length + 1} have it.` : (choicesOf(asked)[does]?.because ?? ''),
+    asked.kind === 'commit'
+      ? `${holders(asked, index)} of ${asked.others.length + 1} have it.`
+      : (choicesOf(asked)[does]?.because ?? ''),
   upTo: 'Committed up to entry',
   decide: 'Decide',
   left: (seconds: number): string => `${seconds} s`,
   right: 'Right.',
   wrong: ({ asked, own }: VerdictView): string => `“${choiceText(asked, own)}” was right.`,
-  late: ({ asked, own }: VerdictView): string => `Too late: “${choiceText(asked, own)}” was right, and was done.`,
+  late: ({ asked, own }: VerdictView): string =>
+    `Too late: “${choiceText(asked, own)}” was right, and was done.`,
   goOn: 'Next decision',
   reason: ({ asked, reason }: VerdictView): string => REASONS[reason](asked),
   consequence,

@@ -19,7 +19,8 @@ const TROUBLES: Readonly<Record<RemoteFailure, string>> = {
     'is etcd, but blocks requests to its JSON gateway. etcd does this when authentication is enabled and the client certificate has a common name. Run etcd-playground --attach, which uses gRPC',
   'not-etcd': 'answers, but not like etcd: is this the client port?',
   'too-old': 'runs an etcd older than 3.4',
-  'no-gateway': 'is etcd, but has no JSON gateway there: this may be its peer port, or the gateway is disabled',
+  'no-gateway':
+    'is etcd, but has no JSON gateway there: this may be its peer port, or the gateway is disabled',
   'other-cluster': 'is not in the same cluster as the first address that answered',
   'no-answer':
     'does not answer this browser: nothing is listening there, its certificate is not trusted, it requires a client certificate, or its --cors leaves this site out',
@@ -44,8 +45,10 @@ export const englishAttached = {
   past: 'The cluster as it was seen then. Keys, leases and users are not recorded.',
   tape: {
     title: 'What was seen',
-    explained: 'Nothing is known about the time between samples. This browser keeps up to three hours of them.',
-    sample: (time: string, at: number, count: number): string => `${time}, sample ${at} of ${count}`,
+    explained:
+      'Nothing is known about the time between samples. This browser keeps up to three hours of them.',
+    sample: (time: string, at: number, count: number): string =>
+      `${time}, sample ${at} of ${count}`,
     slider: 'Sample',
     now: 'Now',
     gap: (seconds: number): string => `Nothing was seen in the ${seconds} s before this sample.`,
@@ -66,18 +69,24 @@ export const englishAttached = {
     title: 'Show a real cluster',
     explained:
       'The etcd-playground command contacts only these members. It keeps passwords and keys in memory. Your cluster here waits until you come back.',
-    elsewhere: 'A separate page contacts the members from this browser. This page may only contact its own host.',
+    elsewhere:
+      'A separate page contacts the members from this browser. This page may only contact its own host.',
     open: 'Open that page',
     command:
       'The command etcd-playground --attach does the same without the limits of a browser: with certificates, and with --write for changes.',
     direct: (origin: string): string =>
       `This page contacts the members from your browser, only reads, and stores no passwords or keys. etcd allows this unless it was started with a --cors that leaves out ${origin}.`,
-    secure: 'Since it was loaded over https://, browsers only let it contact https:// addresses and this machine.',
+    secure:
+      'Since it was loaded over https://, browsers only let it contact https:// addresses and this machine.',
     endpoints: 'Addresses, as for etcdctl',
     more: 'User and certificates',
     user: 'User',
     password: 'Password',
-    files: { ca: 'CA certificate (--cacert)', cert: 'Client certificate (--cert)', key: 'Its key (--key)' },
+    files: {
+      ca: 'CA certificate (--cacert)',
+      cert: 'Client certificate (--cert)',
+      key: 'Its key (--key)',
+    },
     show: 'Show it',
     back: 'Back to the playground',
     problems: {
@@ -91,7 +100,8 @@ export const englishAttached = {
   noLeader: 'No responding member knows of a leader',
   noQuorum: (answering: number, voters: number, quorum: number): string =>
     `Only ${answering} of ${voters} voting members responded, and a quorum needs ${quorum}. Without a quorum, writes and linearizable reads fail.`,
-  signInBlocked: 'Signing in needs a quorum, so keys, leases and users cannot be read until there is a leader.',
+  signInBlocked:
+    'Signing in needs a quorum, so keys, leases and users cannot be read until there is a leader.',
   noMemberList: 'The member list could not be read, so it may be incomplete or out of date.',
   nobody: 'Nobody answers',
   lost: 'The etcd-playground command is not answering: this view is out of date. If it was restarted, open the address that it printed.',
@@ -127,7 +137,8 @@ export const englishAttached = {
       `A new cluster in this tab starts with the keys as they are now, so you can break it safely. Up to ${keys} keys and ${bytes}; leases are not copied.`,
     prefix: 'Keys that begin with (empty: all)',
     take: 'Take a copy',
-    cut: (copied: number, count: number): string => `Only the first ${copied} of ${count} keys fit.`,
+    cut: (copied: number, count: number): string =>
+      `Only the first ${copied} of ${count} keys fit.`,
     open: 'Start with these keys',
     notKept: 'This browser cannot pass that much data to the next page. Choose fewer keys.',
   },

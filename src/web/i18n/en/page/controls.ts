@@ -53,7 +53,11 @@ export const englishControls = {
     diskFsync: 'Flushes fail',
     diskNormal: (micros: number): string => `Fast again: ${durationText(micros)}`,
     clockRate: (rate: number): string =>
-      rate === 1 ? 'Runs at normal speed again' : rate > 1 ? `Runs ${rate} times as fast` : `Runs ${1 / rate} times slower`,
+      rate === 1
+        ? 'Runs at normal speed again'
+        : rate > 1
+          ? `Runs ${rate} times as fast`
+          : `Runs ${1 / rate} times slower`,
     cutBoth: 'Cut both ways',
     cutOne: (from: string, to: string): string => `Cut ${from} → ${to}`,
     joinBoth: 'Reconnect both ways',
@@ -81,7 +85,8 @@ export const englishControls = {
   },
   splitInto: (sides: string): string => `Split ${sides}`,
   stroke: {
-    cut: (left: readonly string[], right: readonly string[]): string => `${left.join(', ')} | ${right.join(', ')}`,
+    cut: (left: readonly string[], right: readonly string[]): string =>
+      `${left.join(', ')} | ${right.join(', ')}`,
     latency: (micros: number): string => `${durationText(micros)} each way`,
     nothing: 'Nobody is cut off.',
     hint: 'Drag a line through the ring, or around members, to cut the network.',
@@ -174,8 +179,13 @@ export const englishControls = {
     empty: 'None yet. Press b to set one.',
   },
   narrator: 'What happens',
-  resize: { side: 'Width of the side panels', log: 'Height of the log', terminal: 'Height of the terminal' },
-  undone: (line: string): string => (line === '' ? 'The last command was undone.' : `Undone: ${line}.`),
+  resize: {
+    side: 'Width of the side panels',
+    log: 'Height of the log',
+    terminal: 'Height of the terminal',
+  },
+  undone: (line: string): string =>
+    line === '' ? 'The last command was undone.' : `Undone: ${line}.`,
 };
 
 export type ControlMessages = typeof englishControls;

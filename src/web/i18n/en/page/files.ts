@@ -10,7 +10,8 @@ const WAYS: Readonly<Record<OtherKind, string>> = {
   'simulated-snapshot': ' `etcdctl snapshot status` says what is in it.',
   history: '',
   'member-log': '',
-  configuration: ' Write it to a file in the terminal (`cat > etcd.yml <<EOF`), and `etcd --config-file etcd.yml` starts a member with it.',
+  configuration:
+    ' Write it to a file in the terminal (`cat > etcd.yml <<EOF`), and `etcd --config-file etcd.yml` starts a member with it.',
   image: '',
   archive: ' Unpack it, and open what is in it.',
   document: '',

@@ -12,7 +12,9 @@ const are = (names: readonly string[], what: string): RichText => [
 ];
 
 const asking = (names: readonly string[]): RichText =>
-  names.length === 1 ? say`No leader. ${names[0] ?? ''} is asking for votes.` : say`No leader. ${englishList(names)} are asking for votes.`;
+  names.length === 1
+    ? say`No leader. ${names[0] ?? ''} is asking for votes.`
+    : say`No leader. ${englishList(names)} are asking for votes.`;
 
 /** What is wrong, the worst first, at most two things. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
@@ -22,7 +24,11 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   const all: RichText[] = [];
   if (crashed.length > 0) all.push(say`${englishList(crashed)} crashed.`);
   if (stale.length > 0)
-    all.push(stale.length === 1 ? say`${englishList(stale)} still thinks it leads.` : say`${englishList(stale)} still think they lead.`);
+    all.push(
+      stale.length === 1
+        ? say`${englishList(stale)} still thinks it leads.`
+        : say`${englishList(stale)} still think they lead.`,
+    );
   if (cutOff.length > 0) all.push(are(cutOff, 'cut off'));
   if (dead.length > 0) all.push(are(dead, 'down'));
   if (frozen.length > 0) all.push(are(frozen, 'frozen'));
@@ -34,8 +40,16 @@ export function englishHeadline(situation: ClusterSummary): RichText {
   const { broken } = situation;
   if (broken === undefined) return standing(situation);
   const name = ENGLISH_PROPERTIES[broken.property].name;
-  const more = broken.others === 0 ? '' : broken.others === 1 ? ', and one more guarantee' : `, and ${broken.others} more guarantees`;
-  return joinPhrases([say`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`, standing(situation)], ' ');
+  const more =
+    broken.others === 0
+      ? ''
+      : broken.others === 1
+        ? ', and one more guarantee'
+        : `, and ${broken.others} more guarantees`;
+  return joinPhrases(
+    [say`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`, standing(situation)],
+    ' ',
+  );
 }
 
 /** Who leads, what is committed, who is not well. */
@@ -46,17 +60,35 @@ function standing(situation: ClusterSummary): RichText {
       return say`The members are starting.`;
     case 'no-leader': {
       if (!headline.quorumPossible)
-        return joinPhrases([say`No leader can be elected: too few members can reach each other.`, ...troubles(situation)], ' ');
+        return joinPhrases(
+          [
+            say`No leader can be elected: too few members can reach each other.`,
+            ...troubles(situation),
+          ],
+          ' ',
+        );
       const { claims } = situation;
       if (claims !== undefined)
-        return joinPhrases([say`${claims.name} leads term ${claims.term}, but no majority follows it.`, ...troubles(situation)], ' ');
+        return joinPhrases(
+          [
+            say`${claims.name} leads term ${claims.term}, but no majority follows it.`,
+            ...troubles(situation),
+          ],
+          ' ',
+        );
       if (headline.electing.length === 0)
-        return joinPhrases([say`No leader. Everyone is waiting for an election timeout.`, ...troubles(situation)], ' ');
+        return joinPhrases(
+          [say`No leader. Everyone is waiting for an election timeout.`, ...troubles(situation)],
+          ' ',
+        );
       return joinPhrases([asking(headline.electing), ...troubles(situation)], ' ');
     }
     case 'leader':
       return joinPhrases(
-        [say`${headline.leader} leads term ${headline.term}. Committed up to ${headline.commit}.`, ...troubles(situation)],
+        [
+          say`${headline.leader} leads term ${headline.term}. Committed up to ${headline.commit}.`,
+          ...troubles(situation),
+        ],
         ' ',
       );
   }

@@ -6,7 +6,8 @@ export const englishShare = {
     credentials: 'This run contains credentials (passwords, tokens or private keys).',
     'real-data': 'This run contains keys and values from a real cluster.',
   },
-  notEncrypted: 'Links, QR codes, embeds and files are not encrypted. Anyone who receives one can read this data.',
+  notEncrypted:
+    'Links, QR codes, embeds and files are not encrypted. Anyone who receives one can read this data.',
   link: 'A link',
   linkExplained:
     'The link itself holds the seed, the options and every command up to now. It opens at this moment, and nothing is sent to any server.',

@@ -17,7 +17,8 @@ export const englishSnapshot = {
   working: 'Reading…',
   problem: (problem: SnapshotProblem, max: string): string =>
     `${PROBLEMS[problem]}${problem === 'too-large' ? ` The limit is ${max}.` : ''} The current cluster is unchanged.`,
-  found: (version: string, revision: number): string => `etcd${version === '' ? '' : ` ${version}`} at revision ${revision}.`,
+  found: (version: string, revision: number): string =>
+    `etcd${version === '' ? '' : ` ${version}`} at revision ${revision}.`,
   count: (count: number, prefix: string): string =>
     `${count === 1 ? '1 key' : `${count} keys`}${prefix === '' ? '' : ` that begin${count === 1 ? 's' : ''} with ${prefix}`}.`,
   cut: (copied: number): string => `Only the first ${copied} fit.`,

@@ -12,16 +12,19 @@ export const englishViews = {
   },
   search: 'Key or text',
   follow: 'Follow',
-  panned: 'Space-time diagram: arrow keys move it, + and − zoom, End follows the present, a double click goes to a moment',
+  panned:
+    'Space-time diagram: arrow keys move it, + and − zoom, End follows the present, a double click goes to a moment',
   several: (count: number): string => `${count} messages`,
   appliedFrom: (first: number, last: number): string => `applied ${first} to ${last}`,
   breakpoints: 'Breakpoints',
-  breakpointsExplained: 'Time stops as soon as a condition becomes true. Conditions are the same as for “play until”.',
+  breakpointsExplained:
+    'Time stops as soon as a condition becomes true. Conditions are the same as for “play until”.',
   condition: 'Condition',
   addBreakpoint: 'Add',
   ideas: 'Examples',
   noBreakpoints: 'None yet.',
-  hits: (count: number): string => (count === 0 ? 'never hit' : count === 1 ? 'hit once' : `hit ${count} times`),
+  hits: (count: number): string =>
+    count === 0 ? 'never hit' : count === 1 ? 'hit once' : `hit ${count} times`,
   lastHit: (at: string): string => `last at ${at}`,
   removeBreakpoint: (condition: string): string => `Remove ${condition}`,
   stoppedAt: (condition: string, at: string): string => `Stopped at ${at}: ${condition}`,

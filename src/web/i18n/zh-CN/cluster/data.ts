@@ -25,13 +25,20 @@ export const chineseData: DataMessages = {
   line: '命令',
   run: { busy: '运行中', ok: '完成', failed: (code) => `失败，退出码 ${code}` },
   lastLine: '上一次点击执行的命令',
-  pages: { label: '分页', first: '第一页', previous: '上一页', next: '下一页', number: (page) => `第 ${page} 页` },
+  pages: {
+    label: '分页',
+    first: '第一页',
+    previous: '上一页',
+    next: '下一页',
+    number: (page) => `第 ${page} 页`,
+  },
   keys: {
     read: '读取方式',
     serializable: '本地读（serializable）',
     linearizable: '线性一致读（linearizable）',
     readAgain: '重新读取',
-    linearizableExplained: '成员向领导者要一个由多数派确认的索引，应用到那里之后才响应。没有多数派，它就一直等。',
+    linearizableExplained:
+      '成员向领导者要一个由多数派确认的索引，应用到那里之后才响应。没有多数派，它就一直等。',
     search: '搜索',
     tree: '树',
     list: '列表',
@@ -53,7 +60,8 @@ export const chineseData: DataMessages = {
     enterPrefix: '请输入你有权读取的前缀。',
     byPrefix: '键不止一页，因此搜索只匹配键的开头（前缀之后的部分）。',
     scan: (text) => `扫描包含“${text}”的键`,
-    scanned: (matches, scanned, total) => `已扫描 ${total} 个键中的 ${scanned} 个：${matches} 个匹配`,
+    scanned: (matches, scanned, total) =>
+      `已扫描 ${total} 个键中的 ${scanned} 个：${matches} 个匹配`,
     scanPause: '暂停扫描',
     scanMore: '继续扫描',
     scanAgain: '重新扫描',
@@ -138,7 +146,10 @@ export const chineseData: DataMessages = {
       unsynced: '它从较早的修订版本开始：成员正从存储中读出这些修改。',
       victim: '客户端读取太慢：事件在排队。',
     },
-    position: (next, newest) => (next > newest ? `下一个：修订版本 ${next}` : `下一个：修订版本 ${next}，落后 ${newest - next + 1} 个`),
+    position: (next, newest) =>
+      next > newest
+        ? `下一个：修订版本 ${next}`
+        : `下一个：修订版本 ${next}，落后 ${newest - next + 1} 个`,
     at: (member) => `在 ${member}`,
     since: (revision) => `自修订版本 ${revision}`,
     events: '它收到的事件，最新的在前',
@@ -173,8 +184,11 @@ export const chineseData: DataMessages = {
     due: '到期：领导者即将撤销它',
     ofTtl: (seconds) => `共 ${seconds} s`,
     notCounting: (member, leader) =>
-      leader === '' ? `${member} 知道这些租约，但不计时：现在没有领导者。` : `${member} 知道这些租约，但不计时：计时的是领导者 ${leader}。`,
-    counting: (member) => `${member} 是领导者，由它计时。换了领导者，每个租约重新得到完整的 TTL，或者上次检查点记下的剩余时间。`,
+      leader === ''
+        ? `${member} 知道这些租约，但不计时：现在没有领导者。`
+        : `${member} 知道这些租约，但不计时：计时的是领导者 ${leader}。`,
+    counting: (member) =>
+      `${member} 是领导者，由它计时。换了领导者，每个租约重新得到完整的 TTL，或者上次检查点记下的剩余时间。`,
     granted: (seconds) => `TTL ${seconds} s，这里不计时`,
     keys: (count) => (count === 0 ? '没有键' : `${count} 个键`),
     once: '续约一次',
@@ -186,7 +200,8 @@ export const chineseData: DataMessages = {
     putKey: '用它写入键',
   },
   txn: {
-    explained: '所有比较在同一瞬间进行。全部成立就执行“那么”，否则执行“否则”；中间不会插入别的操作。',
+    explained:
+      '所有比较在同一瞬间进行。全部成立就执行“那么”，否则执行“否则”；中间不会插入别的操作。',
     ifTitle: '如果',
     thenTitle: '那么',
     elseTitle: '否则',
@@ -196,7 +211,13 @@ export const chineseData: DataMessages = {
     removeCompare: (n) => `移除第 ${n} 个比较`,
     removeOp: (branch, n) => `移除“${branch}”的第 ${n} 个操作`,
     target: '对象',
-    targets: { value: '值', version: '版本', create: 'create_revision', mod: 'mod_revision', lease: '租约' },
+    targets: {
+      value: '值',
+      version: '版本',
+      create: 'create_revision',
+      mod: 'mod_revision',
+      lease: '租约',
+    },
     relation: '关系',
     key: '键',
     operand: '比较值',

@@ -8,7 +8,8 @@ import { isUser } from '#web/i18n/user.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
-const entries = (count: number, index: number): string => (count > 1 ? `条目 ${index - count + 1}–${index}` : `条目 ${index}`);
+const entries = (count: number, index: number): string =>
+  count > 1 ? `条目 ${index - count + 1}–${index}` : `条目 ${index}`;
 const about = (label: string): string => (label === '' ? '' : `：${label}`);
 /** Within a sentence: around a Latin name there are spaces. */
 const client = (name: string): string => (isUser(name) ? '你' : ` ${name} `);
@@ -48,7 +49,9 @@ function raftStep(who: string, term: number | undefined, fact: FeedEvent): strin
     case 'became-leader':
       return `${who} 得到 ${fact.votes}/${fact.voters} 票，成为任期 ${term ?? '?'} 的领导者。`;
     case 'became-follower':
-      return fact.lead === undefined ? `${who} 等待任期 ${term ?? '?'} 的领导者。` : `${who} 跟随 ${fact.lead}。`;
+      return fact.lead === undefined
+        ? `${who} 等待任期 ${term ?? '?'} 的领导者。`
+        : `${who} 跟随 ${fact.lead}。`;
     case 'stepped-down':
       return `${who} ${resignation(fact)}`;
     case 'vote-granted':
@@ -112,6 +115,8 @@ export const chineseTold: typeof englishTold = {
     const { actor, text } = chineseFact(item);
     return `${chineseSentence(actor, text)}。`;
   },
-  arrived: ({ from, to }, kind) => `从${client(from)}到${client(to)}的${kind}已到达。`.replaceAll('  ', ' '),
-  sent: ({ from, to }, kind) => `从${client(from)}到${client(to)}的${kind}已发出。`.replaceAll('  ', ' '),
+  arrived: ({ from, to }, kind) =>
+    `从${client(from)}到${client(to)}的${kind}已到达。`.replaceAll('  ', ' '),
+  sent: ({ from, to }, kind) =>
+    `从${client(from)}到${client(to)}的${kind}已发出。`.replaceAll('  ', ' '),
 };

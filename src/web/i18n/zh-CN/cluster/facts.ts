@@ -73,7 +73,10 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
   const refused = fact.pre ? `不会投票给 ${fact.to}` : `拒绝投票给 ${fact.to}`;
   switch (fact.reason) {
     case 'already-voted':
-      return { text: `${refused}：本任期它已投给${fact.votedFor === undefined ? '别的成员' : ` ${fact.votedFor}`}`, rule: RULE.election };
+      return {
+        text: `${refused}：本任期它已投给${fact.votedFor === undefined ? '别的成员' : ` ${fact.votedFor}`}`,
+        rule: RULE.election,
+      };
     case 'log-behind':
       return { text: `${refused}：自己的日志比对方的新`, rule: RULE.upToDate };
     case 'lease':
@@ -99,19 +102,43 @@ export function chineseFact(item: FeedItem): FactSentence {
       };
     case 'became-follower':
       return fact.lead === undefined
-        ? { actor, text: `在任期 ${item.term ?? '?'} 成为跟随者，还不知道谁是领导者`, rule: RULE.terms }
-        : { actor, text: `在任期 ${item.term ?? '?'} 跟随领导者 ${fact.lead}`, rule: RULE.election };
+        ? {
+            actor,
+            text: `在任期 ${item.term ?? '?'} 成为跟随者，还不知道谁是领导者`,
+            rule: RULE.terms,
+          }
+        : {
+            actor,
+            text: `在任期 ${item.term ?? '?'} 跟随领导者 ${fact.lead}`,
+            rule: RULE.election,
+          };
     case 'became-pre-candidate':
-      return { actor, text: '发起预投票（pre-vote）：增加任期之前，先确认能否当选', rule: RULE.preVote };
+      return {
+        actor,
+        text: '发起预投票（pre-vote）：增加任期之前，先确认能否当选',
+        rule: RULE.preVote,
+      };
     case 'became-candidate':
-      return { actor, text: `开始任期 ${item.term ?? '?'}，投票给自己，并请求其他成员投票`, rule: RULE.election };
+      return {
+        actor,
+        text: `开始任期 ${item.term ?? '?'}，投票给自己，并请求其他成员投票`,
+        rule: RULE.election,
+      };
     case 'became-leader':
-      return { actor, text: `以 ${fact.votes}/${fact.voters} 票赢得任期 ${item.term ?? '?'}`, rule: RULE.election };
+      return {
+        actor,
+        text: `以 ${fact.votes}/${fact.voters} 票赢得任期 ${item.term ?? '?'}`,
+        rule: RULE.election,
+      };
     case 'stepped-down':
       return { actor, ...steppedDown(fact) };
     case 'vote-granted':
       return fact.pre
-        ? { actor, text: `愿意投票给 ${fact.to}（pre-vote）：它没有收到领导者的消息，对方日志不比它旧`, rule: RULE.preVote }
+        ? {
+            actor,
+            text: `愿意投票给 ${fact.to}（pre-vote）：它没有收到领导者的消息，对方日志不比它旧`,
+            rule: RULE.preVote,
+          }
         : { actor, text: `投票给 ${fact.to}：对方的日志不比自己的旧`, rule: RULE.upToDate };
     case 'vote-refused':
       return { actor, ...voteRefused(fact) };
@@ -122,9 +149,17 @@ export function chineseFact(item: FeedItem): FactSentence {
         rule: RULE.replication,
       };
     case 'replicated':
-      return { actor, text: `把${entries(fact.count, fact.index)} 发给 ${chineseList(fact.to)}`, rule: RULE.replication };
+      return {
+        actor,
+        text: `把${entries(fact.count, fact.index)} 发给 ${chineseList(fact.to)}`,
+        rule: RULE.replication,
+      };
     case 'acknowledged':
-      return { actor, text: `得知 ${fact.from} 的日志已保存到 ${fact.index}`, rule: RULE.replication };
+      return {
+        actor,
+        text: `得知 ${fact.from} 的日志已保存到 ${fact.index}`,
+        rule: RULE.replication,
+      };
     case 'append-refused':
       return {
         actor,
@@ -149,7 +184,11 @@ export function chineseFact(item: FeedItem): FactSentence {
         text: `应用条目 ${fact.index}${fact.label === '' ? '' : `（${fact.label}）`}${fact.revision > 0 ? `：存储到达修订版本 ${fact.revision}` : ''}`,
       };
     case 'saved':
-      return { actor, text: `把 ${fact.bytes} 字节落盘到预写日志，直到条目 ${fact.lastIndex}`, rule: RULE.persistence };
+      return {
+        actor,
+        text: `把 ${fact.bytes} 字节落盘到预写日志，直到条目 ${fact.lastIndex}`,
+        rule: RULE.persistence,
+      };
     case 'forwarded':
       return { actor, text: `不是领导者，把 ${fact.label} 转发给 ${fact.to}`, rule: RULE.clients };
     case 'request':
@@ -159,7 +198,10 @@ export function chineseFact(item: FeedItem): FactSentence {
       };
     case 'answered':
       return fact.ok
-        ? { actor, text: `响应${who(fact.client)}的请求：${fact.label} 已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}` }
+        ? {
+            actor,
+            text: `响应${who(fact.client)}的请求：${fact.label} 已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}`,
+          }
         : { actor, text: `未能为${who(fact.client)}完成 ${fact.label}：${fact.error}` };
     case 'watch-created':
       return {
@@ -167,15 +209,33 @@ export function chineseFact(item: FeedItem): FactSentence {
         text: `为${who(fact.client)}监听 ${fact.label}${fact.startRevision > 0 ? `，从修订版本 ${fact.startRevision} 起` : ''}`,
       };
     case 'watch-fired':
-      return { actor, text: `通知${who(fact.client)}的监听：${fact.events} 处变化，修订版本 ${fact.revision}` };
+      return {
+        actor,
+        text: `通知${who(fact.client)}的监听：${fact.events} 处变化，修订版本 ${fact.revision}`,
+      };
     case 'watch-cancelled':
-      return { actor, text: `结束${who(fact.client)}的监听${fact.reason === '' ? '' : `：${fact.reason}`}` };
+      return {
+        actor,
+        text: `结束${who(fact.client)}的监听${fact.reason === '' ? '' : `：${fact.reason}`}`,
+      };
     case 'snapshot-sent':
-      return { actor, text: `把截至条目 ${fact.index} 的快照发给 ${fact.to}：它所需的条目已被压缩`, rule: RULE.compaction };
+      return {
+        actor,
+        text: `把截至条目 ${fact.index} 的快照发给 ${fact.to}：它所需的条目已被压缩`,
+        rule: RULE.compaction,
+      };
     case 'snapshot-applied':
-      return { actor, text: `用截至条目 ${fact.index} 的快照替换自己的状态`, rule: RULE.compaction };
+      return {
+        actor,
+        text: `用截至条目 ${fact.index} 的快照替换自己的状态`,
+        rule: RULE.compaction,
+      };
     case 'log-compacted':
-      return { actor, text: `丢弃条目 ${fact.index} 及以前的日志：快照中已有`, rule: RULE.compaction };
+      return {
+        actor,
+        text: `丢弃条目 ${fact.index} 及以前的日志：快照中已有`,
+        rule: RULE.compaction,
+      };
     case 'recovered':
       return {
         actor,
@@ -183,9 +243,15 @@ export function chineseFact(item: FeedItem): FactSentence {
         rule: RULE.persistence,
       };
     case 'started':
-      return { actor, text: fact.incarnation > 1 ? `再次启动（第 ${fact.incarnation} 次）` : '启动' };
+      return {
+        actor,
+        text: fact.incarnation > 1 ? `再次启动（第 ${fact.incarnation} 次）` : '启动',
+      };
     case 'killed':
-      return { actor, text: fact.powerLoss ? '断电：没有落盘的内容都丢失了' : '被杀死：内存丢失，磁盘还在' };
+      return {
+        actor,
+        text: fact.powerLoss ? '断电：没有落盘的内容都丢失了' : '被杀死：内存丢失，磁盘还在',
+      };
     case 'frozen':
       return { actor, text: '被冻结：不再运行，自己却不知道' };
     case 'thawed':
@@ -205,17 +271,30 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'stopped':
       return { actor, text: `退出：${fact.reason}` };
     case 'partitioned':
-      return { actor: '网络', text: `被切断：${fact.sides.map((side) => chineseList(side)).join(' | ')}` };
+      return {
+        actor: '网络',
+        text: `被切断：${fact.sides.map((side) => chineseList(side)).join(' | ')}`,
+      };
     case 'healed':
       return { actor: '网络', text: '恢复：所有成员又能互相通信' };
     case 'message-lost':
-      if (fact.reason === 'dead') return { actor: fact.to, text: `没有收到来自 ${fact.from} 的${messageName(fact.kind)}：${LOST.dead}` };
-      return { actor: '网络', text: `丢失了从 ${fact.from} 到 ${fact.to} 的${messageName(fact.kind)}：${LOST[fact.reason]}` };
+      if (fact.reason === 'dead')
+        return {
+          actor: fact.to,
+          text: `没有收到来自 ${fact.from} 的${messageName(fact.kind)}：${LOST.dead}`,
+        };
+      return {
+        actor: '网络',
+        text: `丢失了从 ${fact.from} 到 ${fact.to} 的${messageName(fact.kind)}：${LOST[fact.reason]}`,
+      };
     case 'command':
       return { actor: '你', text: fact.line };
     case 'ticks-lost':
       return { actor, text: `磁盘繁忙时错过了 ${fact.count} 个 tick：它的计时器变慢了` };
     case 'violated':
-      return { actor: '检查器', text: `发现保证被破坏：${chinesePropertyName(fact.property)}（${violationInChinese(fact.detail)}）` };
+      return {
+        actor: '检查器',
+        text: `发现保证被破坏：${chinesePropertyName(fact.property)}（${violationInChinese(fact.detail)}）`,
+      };
   }
 }

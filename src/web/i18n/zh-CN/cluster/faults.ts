@@ -17,7 +17,8 @@ const POINTS: Readonly<Record<string, string>> = {
   playAfterApply: '条目已应用、尚未响应客户端时',
 };
 
-const point = (name: string): string => (POINTS[name] === undefined ? `在 ${name} 处` : `在${POINTS[name]}（${name}）`);
+const point = (name: string): string =>
+  POINTS[name] === undefined ? `在 ${name} 处` : `在${POINTS[name]}（${name}）`;
 
 function diskPhrase({ name, value, text }: FaultSetting): string {
   const spiky = value.startsWith('spiky:') ? '（偶尔很慢）' : '';
@@ -31,7 +32,9 @@ function diskPhrase({ name, value, text }: FaultSetting): string {
     case 'failFsync':
       return value === 'true' ? '每次落盘（fsync）都失败' : '落盘恢复正常';
     case 'tear':
-      return value === 'false' ? '断电时不再留下不完整的写入' : `断电时，未落盘的写入只留下 ${value} 字节`;
+      return value === 'false'
+        ? '断电时不再留下不完整的写入'
+        : `断电时，未落盘的写入只留下 ${value} 字节`;
     case 'corrupt':
       return '有一个比特被翻转，下次启动时会被校验和发现';
     case 'corruptFile':
@@ -42,7 +45,11 @@ function diskPhrase({ name, value, text }: FaultSetting): string {
 }
 
 const clockPhrase = ({ name, value, text }: FaultSetting): string =>
-  name === 'rate' ? (value === '1' ? '恢复正常速度' : `以 ${value} 倍速运行`) : `向${value.startsWith('-') ? '后' : '前'}跳 ${text}`;
+  name === 'rate'
+    ? value === '1'
+      ? '恢复正常速度'
+      : `以 ${value} 倍速运行`
+    : `向${value.startsWith('-') ? '后' : '前'}跳 ${text}`;
 
 function linkPhrase({ name, value, text }: FaultSetting): string {
   switch (name) {
@@ -65,7 +72,8 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
 
 const client = (name: string): string => (name === 'you' ? '你' : name);
 
-const phrases = (setting: string, say: (each: FaultSetting) => string): string => faultSettings(setting).map(say).join('；');
+const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
+  faultSettings(setting).map(say).join('；');
 
 const RECOVERY =
   '它不会再从这块磁盘启动。恢复办法：用 etcdctl member remove 移除它，play wipe 清空磁盘，etcdctl member add 重新加入，再 play start 启动';
@@ -78,7 +86,10 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
     case 'crash-armed':
       return {
         actor,
-        text: fact.point === '' ? '不再会在崩溃点被杀死' : `将${point(fact.point)}被杀死${fact.powerLoss ? '并断电' : ''}`,
+        text:
+          fact.point === ''
+            ? '不再会在崩溃点被杀死'
+            : `将${point(fact.point)}被杀死${fact.powerLoss ? '并断电' : ''}`,
       };
     case 'crash-point':
       return {
@@ -87,7 +98,10 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
         rule: RULE.persistence,
       };
     case 'crashed':
-      return { actor, text: `崩溃：${fact.reason}${isCorrupt(fact.reason) ? `。磁盘上的数据已损坏，${RECOVERY}` : ''}` };
+      return {
+        actor,
+        text: `崩溃：${fact.reason}${isCorrupt(fact.reason) ? `。磁盘上的数据已损坏，${RECOVERY}` : ''}`,
+      };
     case 'disk-changed':
       return { actor: `${actor} 的磁盘`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
@@ -101,8 +115,15 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
         rule: RULE.clients,
       };
     case 'retried':
-      return { actor: client(fact.client), text: `向 ${fact.endpoint} 重发请求：它不知道上一次是否已经执行`, rule: RULE.clients };
+      return {
+        actor: client(fact.client),
+        text: `向 ${fact.endpoint} 重发请求：它不知道上一次是否已经执行`,
+        rule: RULE.clients,
+      };
     case 'link-changed':
-      return { actor: `从 ${fact.from} 到 ${fact.to} 的链路`, text: phrases(fact.setting, linkPhrase) };
+      return {
+        actor: `从 ${fact.from} 到 ${fact.to} 的链路`,
+        text: phrases(fact.setting, linkPhrase),
+      };
   }
 }

@@ -7,8 +7,18 @@ import { bytesText, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
 import { durationText, formatTime } from '#web/i18n/measure.ts';
 
-const GROUPS: Readonly<Record<SafetyGroup, string>> = { raft: 'Raft', clients: '读与写', watch: '监听 watch', stores: '存储' };
-const OUTCOMES: Readonly<Record<RequestOutcome, string>> = { waiting: '等待中', done: '完成', failed: '失败', 'given-up': '已放弃' };
+const GROUPS: Readonly<Record<SafetyGroup, string>> = {
+  raft: 'Raft',
+  clients: '读与写',
+  watch: '监听 watch',
+  stores: '存储',
+};
+const OUTCOMES: Readonly<Record<RequestOutcome, string>> = {
+  waiting: '等待中',
+  done: '完成',
+  failed: '失败',
+  'given-up': '已放弃',
+};
 
 function stage({ kind, lane, origin }: LifeStage): string {
   switch (kind) {
@@ -68,7 +78,8 @@ export const chineseInspect: InspectMessages = {
     choose: '哪个请求',
     newest: '选择一个请求 …',
     empty: '还没有发送过请求。用“请求”（n）发送一个，或在终端里输入 etcdctl。',
-    outcome: (outcome, micros) => `${OUTCOMES[outcome]}${micros === undefined ? '' : `，用时 ${durationText(micros)}`}`,
+    outcome: (outcome, micros) =>
+      `${OUTCOMES[outcome]}${micros === undefined ? '' : `，用时 ${durationText(micros)}`}`,
     option: (label, at, outcome) => `${formatTime(at)} ${label}，${OUTCOMES[outcome]}`,
     stage,
     stageTime: (from, to) =>
@@ -84,15 +95,18 @@ export const chineseInspect: InspectMessages = {
   member: {
     state: '状态与队列',
     hard: '磁盘上',
-    hardText: (term, vote, commit) => `任期 ${term}，${vote === undefined ? '未投票' : `投给 ${vote}`}，提交 ${commit}`,
+    hardText: (term, vote, commit) =>
+      `任期 ${term}，${vote === undefined ? '未投票' : `投给 ${vote}`}，提交 ${commit}`,
     stable: '已落盘到条目',
     timer: '选举计时器',
-    timerText: (elapsed, timeout, tick) => `${timeout} 个 tick 中的 ${elapsed} 个，每个 ${durationText(tick)}`,
+    timerText: (elapsed, timeout, tick) =>
+      `${timeout} 个 tick 中的 ${elapsed} 个，每个 ${durationText(tick)}`,
     voters: '投票成员',
     learners: '学习者',
     transferee: '正在交接给',
     queues: '等待中',
-    queuesText: (proposals, reads, unapplied) => `${proposals} 个提案等待完成，${reads} 个读请求等待索引，${unapplied} 个条目待应用`,
+    queuesText: (proposals, reads, unapplied) =>
+      `${proposals} 个提案等待完成，${reads} 个读请求等待索引，${unapplied} 个条目待应用`,
     saves: '进行中的写盘',
     savesText: (writes, entries) => (writes === 0 ? '无' : `${writes} 次，${entries} 个条目`),
     leaderChanges: '见过的领导者',
@@ -106,7 +120,8 @@ export const chineseInspect: InspectMessages = {
     db: '数据库',
     dbText: (total, used) => `${bytesText(total)}，使用中 ${bytesText(used)}`,
     latency: '一次落盘需要',
-    latencyText: (least, most) => (least === most ? durationText(least) : `${durationText(least)} 到 ${durationText(most)}`),
+    latencyText: (least, most) =>
+      least === most ? durationText(least) : `${durationText(least)} 到 ${durationText(most)}`,
     faults: '已注入的故障',
     noFaults: '没有',
     file: '文件',
@@ -125,7 +140,8 @@ export const chineseInspect: InspectMessages = {
     title: '保证',
     kept: (checks) => `到目前为止，所有保证都成立：检查了 ${checks.toLocaleString('en')} 次。`,
     broken: (count) => `有 ${count} 项保证被破坏。`,
-    found: (members, index, detail) => `${members.join('、')}${index === 0 ? '' : `，索引 ${index}`}：${violationInChinese(detail)}`,
+    found: (members, index, detail) =>
+      `${members.join('、')}${index === 0 ? '' : `，索引 ${index}`}：${violationInChinese(detail)}`,
     states: { holds: '成立', violated: '被破坏', unchecked: '还没有可检查的' },
     times: (count) => `检查了 ${count.toLocaleString('en')} 次`,
     group: (group) => GROUPS[group],
@@ -135,13 +151,17 @@ export const chineseInspect: InspectMessages = {
     history: '客户端的请求与生效时刻',
     explained: '| 生效时刻，按修订版本排序 · 右端开口：是否生效未知',
     historyLimit: (count, seconds) => `最多显示最近 ${seconds} s 内的 ${count} 个请求。`,
-    recordedSince: (since) => `这次运行由较早的版本保存。${formatTime(since)} s 之前的请求不会显示，之后的结果也不会与它们比较。`,
+    recordedSince: (since) =>
+      `这次运行由较早的版本保存。${formatTime(since)} s 之前的请求不会显示，之后的结果也不会与它们比较。`,
     commandLineOnly: '仅在命令行中检查',
-    scope: '检查覆盖这次运行中的所有集群。每个结果都与近期的历史比较：大约是最近 5,000 个日志条目和写入。',
-    noHistory: (since) => `${since > 0 ? `${formatTime(since)} s 以来` : '还'}没有客户端请求。发送一个请求，就会出现在这里。`,
+    scope:
+      '检查覆盖这次运行中的所有集群。每个结果都与近期的历史比较：大约是最近 5,000 个日志条目和写入。',
+    noHistory: (since) =>
+      `${since > 0 ? `${formatTime(since)} s 以来` : '还'}没有客户端请求。发送一个请求，就会出现在这里。`,
     operation: ({ text, outcome, revision, member }) =>
       `${text}${member === undefined ? '' : `（${member}）`}：${{ open: '尚无响应', ok: revision > 0 ? `修订版本 ${revision}` : '完成', failed: '失败', unknown: '是否生效未知' }[outcome]}`,
-    interval: (from, to) => `${formatTime(from)} s 到 ${to === undefined ? '…' : `${formatTime(to)} s`}`,
+    interval: (from, to) =>
+      `${formatTime(from)} s 到 ${to === undefined ? '…' : `${formatTime(to)} s`}`,
     columns: { client: '客户端', operation: '操作', time: '时间' },
     breakHint: '每次运行都会检查。想看保证被破坏，请开始一次故意违反规则的运行：',
     breakLine: 'play new --break commit-without-majority',

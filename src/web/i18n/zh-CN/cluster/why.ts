@@ -1,7 +1,13 @@
 /** Questions and reasons in Chinese sentences, and the words of the panels that show them. */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
+import type {
+  BallotReason,
+  MissingReason,
+  SilenceReason,
+  WhyFact,
+  WhyQuestion,
+} from '#protocol/explain/why.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { WhySentence, ExplainMessages } from '#web/i18n/en/cluster/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#web/i18n/fact-sentence.ts';
@@ -123,7 +129,9 @@ function question(asked: WhyQuestion): string {
     case 'lease':
       return `租约 ${asked.lease} 还有多久？`;
     case 'watch':
-      return asked.state === 'open' ? `对 ${asked.label} 的监听看到了什么？` : `对 ${asked.label} 的监听为什么结束？`;
+      return asked.state === 'open'
+        ? `对 ${asked.label} 的监听看到了什么？`
+        : `对 ${asked.label} 的监听为什么结束？`;
     case 'term':
       return `任期 ${asked.term} 为什么开始？`;
     case 'forgotten':
@@ -131,7 +139,12 @@ function question(asked: WhyQuestion): string {
   }
 }
 
-function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { readonly type: 'member' }>): string {
+function memberQuestion({
+  member,
+  state,
+  term,
+  lead,
+}: Extract<WhyQuestion, { readonly type: 'member' }>): string {
   switch (state) {
     case 'leader':
       return `为什么 ${member} 是任期 ${term} 的领导者？`;
@@ -156,7 +169,11 @@ function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { re
   }
 }
 
-function entryQuestion({ member, index, state }: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+function entryQuestion({
+  member,
+  index,
+  state,
+}: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
   switch (state) {
     case 'committed':
       return `${member} 上的条目 ${index} 为什么已提交？`;
@@ -182,13 +199,17 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
     case 'became-leader':
       return `${who} 为什么赢得任期 ${item.term ?? '?'}？`;
     case 'became-follower':
-      return fact.lead === undefined ? `${who} 为什么成为跟随者？` : `${who} 为什么跟随 ${fact.lead}？`;
+      return fact.lead === undefined
+        ? `${who} 为什么成为跟随者？`
+        : `${who} 为什么跟随 ${fact.lead}？`;
     case 'stepped-down':
       return `${who} 为什么退位？`;
     case 'vote-granted':
       return fact.pre ? `${who} 为什么愿意投票给 ${fact.to}？` : `${who} 为什么投票给 ${fact.to}？`;
     case 'vote-refused':
-      return fact.pre ? `${who} 为什么不愿投票给 ${fact.to}？` : `${who} 为什么拒绝投票给 ${fact.to}？`;
+      return fact.pre
+        ? `${who} 为什么不愿投票给 ${fact.to}？`
+        : `${who} 为什么拒绝投票给 ${fact.to}？`;
     case 'append-refused':
       return `${fact.from} 为什么拒绝追加？`;
     case 'truncated':
@@ -213,7 +234,8 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
 function reason(fact: WhyFact): WhySentence {
   switch (fact.type) {
     case 'happened': {
-      if (fact.item.fact.type === 'command') return { text: '你执行了命令', code: fact.item.fact.line };
+      if (fact.item.fact.type === 'command')
+        return { text: '你执行了命令', code: fact.item.fact.line };
       const { actor, text, rule } = chineseFact(fact.item);
       return { text: chineseSentence(actor, text), rule };
     }
@@ -221,7 +243,12 @@ function reason(fact: WhyFact): WhySentence {
       const what = `从 ${fact.from} 到 ${fact.to} 的${KINDS[fact.kind]}`;
       if (fact.state === 'travels') return { text: `${what}还在途中。` };
       const took = fact.micros === undefined ? '' : `经过 ${durationText(fact.micros)} `;
-      return { text: fact.state === 'arrived' ? `${what}${took}到达。` : `${what}${took}${took === '' ? '' : '后'}丢失。` };
+      return {
+        text:
+          fact.state === 'arrived'
+            ? `${what}${took}到达。`
+            : `${what}${took}${took === '' ? '' : '后'}丢失。`,
+      };
     }
     case 'timed-out':
       return {
@@ -233,13 +260,18 @@ function reason(fact: WhyFact): WhySentence {
         ? { text: `你让 ${fact.member} 立即超时。` }
         : { text: `领导者把领导权交给 ${fact.member}，让它立即竞选。`, rule: RULE.transfer };
     case 'last-heard':
-      return { text: `在此之前 ${durationText(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息。` };
+      return {
+        text: `在此之前 ${durationText(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息。`,
+      };
     case 'never-heard':
       return { text: `${fact.member} 启动以来没有收到过任何领导者的消息。` };
     case 'silent':
       return { text: `${silent(fact.member, fact.to, fact.reason)}。` };
     case 'pre-vote-won':
-      return { text: `${fact.voters} 个投票成员中有 ${fact.granted} 个愿意投给 ${fact.member}，所以它增加了任期。`, rule: RULE.preVote };
+      return {
+        text: `${fact.voters} 个投票成员中有 ${fact.granted} 个愿意投给 ${fact.member}，所以它增加了任期。`,
+        rule: RULE.preVote,
+      };
     case 'ballot':
       return {
         text: fact.pre
@@ -250,7 +282,10 @@ function reason(fact: WhyFact): WhySentence {
     case 'no-ballot':
       return { text: `${fact.voter} 还没有响应 ${fact.candidate}：${NO_BALLOT[fact.reason]}。` };
     case 'majority':
-      return { text: `${fact.of} 个投票成员中有 ${fact.have} 个投给它，多数派至少 ${fact.needed} 个。`, rule: RULE.election };
+      return {
+        text: `${fact.of} 个投票成员中有 ${fact.have} 个投给它，多数派至少 ${fact.needed} 个。`,
+        rule: RULE.election,
+      };
     case 'voted-for':
       return {
         text: `${fact.voter} 在任期 ${fact.term} 已投票给${fact.voter === fact.votedFor ? '自己' : ` ${fact.votedFor}`}，一个任期只有一票。`,
@@ -282,13 +317,19 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.checkQuorum,
       };
     case 'will-step-down':
-      return { text: `如果一直这样，${durationText(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`, rule: RULE.checkQuorum };
+      return {
+        text: `如果一直这样，${durationText(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`,
+        rule: RULE.checkQuorum,
+      };
     case 'claims':
       return {
         text: `${fact.member} 是任期 ${fact.term} 的领导者，但${fact.hears.length === 0 ? '与其他投票成员都没有联系' : `只与投票成员 ${chineseList(fact.hears)} 有联系`}。`,
       };
     case 'follows':
-      return { text: `${fact.member} 收到了任期 ${fact.term} 的领导者 ${fact.leader} 的消息。`, rule: RULE.election };
+      return {
+        text: `${fact.member} 收到了任期 ${fact.term} 的领导者 ${fact.leader} 的消息。`,
+        rule: RULE.election,
+      };
     case 'holders':
       return {
         text: `据领导者所知，${fact.holders.length === 0 ? `还没有成员把条目 ${fact.index} 落盘` : `${chineseList(fact.holders)} 已把条目 ${fact.index} 落盘`}：${fact.of} 个中的 ${fact.holders.length} 个，多数派至少 ${fact.needed} 个。`,
@@ -302,7 +343,10 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.ownTerm,
       };
     case 'covered-by-own-term':
-      return { text: `它与条目 ${fact.index} 一起提交，后者属于领导者自己的任期 ${fact.term}。`, rule: RULE.ownTerm };
+      return {
+        text: `它与条目 ${fact.index} 一起提交，后者属于领导者自己的任期 ${fact.term}。`,
+        rule: RULE.ownTerm,
+      };
     case 'other-leader':
     case 'leads-elsewhere':
       return { text: `${fact.leader} 是任期 ${fact.term} 的领导者。`, rule: RULE.terms };
@@ -312,7 +356,10 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.replication,
       };
     case 'not-told':
-      return { text: `${fact.leader} 已提交到 ${fact.commit}；下一条到达的消息会告诉 ${fact.member}。`, rule: RULE.replication };
+      return {
+        text: `${fact.leader} 已提交到 ${fact.commit}；下一条到达的消息会告诉 ${fact.member}。`,
+        rule: RULE.replication,
+      };
     case 'not-applied':
       return { text: `${fact.member} 目前应用到 ${fact.applied}。` };
     case 'log-mismatch':
@@ -331,16 +378,24 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.replication,
       };
     case 'never-committed':
-      return { text: `从 ${fact.index} 起的条目从未提交，所以没有客户端收到过成功响应。`, rule: RULE.commit };
+      return {
+        text: `从 ${fact.index} 起的条目从未提交，所以没有客户端收到过成功响应。`,
+        rule: RULE.commit,
+      };
     case 'told-commit':
-      return { text: `${fact.leader} 告诉 ${fact.member}：到 ${fact.index} 为止都已提交。`, rule: RULE.replication };
+      return {
+        text: `${fact.leader} 告诉 ${fact.member}：到 ${fact.index} 为止都已提交。`,
+        rule: RULE.replication,
+      };
     case 'needs-snapshot':
       return {
         text: `${fact.member} 需要从 ${fact.next} 起的日志，而领导者的日志从 ${fact.first} 开始：更早的已在快照里。`,
         rule: RULE.compaction,
       };
     case 'behind':
-      return { text: `领导者的日志到 ${fact.last}，它知道 ${fact.member} 的到 ${fact.match}：落后 ${fact.by} 个条目。` };
+      return {
+        text: `领导者的日志到 ${fact.last}，它知道 ${fact.member} 的到 ${fact.match}：落后 ${fact.by} 个条目。`,
+      };
     case 'alive':
       return {
         text:
@@ -365,7 +420,10 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.election,
       };
     case 'next-timeout':
-      return { text: `下一个到期的选举计时器属于 ${fact.member}，还有 ${durationText(fact.micros)}。`, rule: RULE.election };
+      return {
+        text: `下一个到期的选举计时器属于 ${fact.member}，还有 ${durationText(fact.micros)}。`,
+        rule: RULE.election,
+      };
     case 'blocked':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路被切断。` };
     case 'link-setting':
@@ -379,17 +437,30 @@ function reason(fact: WhyFact): WhySentence {
     case 'endpoint-silent':
       return { text: `请求发往的 ${fact.member} ${DOWN[fact.reason]}。` };
     case 'held-by-network':
-      return { text: `${client(fact.client)}与 ${fact.member} 之间的链路被切断：发出的内容在那里等待。` };
+      return {
+        text: `${client(fact.client)}与 ${fact.member} 之间的链路被切断：发出的内容在那里等待。`,
+      };
     case 'waits-for-leader':
-      return { text: `${fact.member} 不知道领导者，无处转发这个请求，只能让它等待。`, rule: RULE.clients };
+      return {
+        text: `${fact.member} 不知道领导者，无处转发这个请求，只能让它等待。`,
+        rule: RULE.clients,
+      };
     case 'not-serving': {
       const why =
-        fact.waitsFor === 'leader' ? '它要先经日志公布自己的名字和地址，却还不知道可以交给哪个领导者' : '公布它名字和地址的条目还没有应用';
+        fact.waitsFor === 'leader'
+          ? '它要先经日志公布自己的名字和地址，却还不知道可以交给哪个领导者'
+          : '公布它名字和地址的条目还没有应用';
       const waiting = fact.held === 0 ? '' : `有 ${fact.held} 个请求在那里等待。`;
-      return { text: `${fact.member} 已启动，但还不为客户端服务：${why}。${waiting}`, rule: RULE.publish };
+      return {
+        text: `${fact.member} 已启动，但还不为客户端服务：${why}。${waiting}`,
+        rule: RULE.publish,
+      };
     }
     case 'forwarded-to':
-      return { text: `${fact.member} 不是领导者，已转发给 ${fact.leader}${fact.arrived ? '' : '，但还没有到达'}。`, rule: RULE.clients };
+      return {
+        text: `${fact.member} 不是领导者，已转发给 ${fact.leader}${fact.arrived ? '' : '，但还没有到达'}。`,
+        rule: RULE.clients,
+      };
     case 'waits-for-read-index':
       return {
         text:
@@ -399,19 +470,34 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.readIndex,
       };
     case 'waits-to-apply':
-      return { text: `它需要 ${fact.member} 的存储里有条目 ${fact.index}，目前应用到 ${fact.applied}。`, rule: RULE.readIndex };
+      return {
+        text: `它需要 ${fact.member} 的存储里有条目 ${fact.index}，目前应用到 ${fact.applied}。`,
+        rule: RULE.readIndex,
+      };
     case 'answer-on-the-way':
       return { text: `${fact.member} 已响应，响应在去往${client(fact.client)}的途中。` };
     case 'streams':
       return { text: '这是一个流：在有人结束它之前一直打开。' };
     case 'error':
-      return { text: fact.effect === 'unknown' ? `“${fact.text}”：是否生效不得而知，仍有可能完成。` : `“${fact.text}”` };
+      return {
+        text:
+          fact.effect === 'unknown'
+            ? `“${fact.text}”：是否生效不得而知，仍有可能完成。`
+            : `“${fact.text}”`,
+      };
     case 'deadline':
       return { text: `${client(fact.client)}等到了规定的时间，放弃了。是否生效不得而知。` };
     case 'watch-from':
-      return { text: fact.revision > 0 ? `它要从修订版本 ${fact.revision} 开始。` : `它从创建时起监听 ${fact.key}。` };
+      return {
+        text:
+          fact.revision > 0
+            ? `它要从修订版本 ${fact.revision} 开始。`
+            : `它从创建时起监听 ${fact.key}。`,
+      };
     case 'compacted':
-      return { text: `${fact.member} 上修订版本 ${fact.revision} 以下的内容都已压缩：它要的变化已经没有了。` };
+      return {
+        text: `${fact.member} 上修订版本 ${fact.revision} 以下的内容都已压缩：它要的变化已经没有了。`,
+      };
     case 'closed-by-client':
       return { text: `${client(fact.client)}结束了它。` };
     case 'server-refused':
@@ -419,11 +505,16 @@ function reason(fact: WhyFact): WhySentence {
     case 'crash':
       return { text: `${fact.member} 停止，原因：${fact.reason}` };
     case 'restart-helps':
-      return { text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`, rule: RULE.persistence };
+      return {
+        text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`,
+        rule: RULE.persistence,
+      };
     case 'key-state':
       return fact.value === undefined
         ? { text: `${fact.member} 现在没有键 ${fact.key}。` }
-        : { text: `在 ${fact.member} 上它是“${fact.value}”，写于修订版本 ${fact.revision}，版本 ${fact.version}。` };
+        : {
+            text: `在 ${fact.member} 上它是“${fact.value}”，写于修订版本 ${fact.revision}，版本 ${fact.version}。`,
+          };
     case 'lease-state':
       return {
         text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${durationText(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,

@@ -23,7 +23,8 @@ export const chineseDecided: typeof englishDecided = {
   byCommand: (at) => `在 ${formatTime(at)} s，由这条命令决定：`,
   byChance: (at) => `在 ${formatTime(at)} s，由偶然决定：`,
   drawn: '由偶然决定的是延迟、丢包，以及成员成为跟随者时抽到的选举超时。',
-  likely: (from, to) => `在此之前，${percentText(from)} 的重放得到这个结局；在此之后是 ${percentText(to)}。`,
+  likely: (from, to) =>
+    `在此之前，${percentText(from)} 的重放得到这个结局；在此之后是 ${percentText(to)}。`,
   before: '转到前一刻',
   beginning: (at) => `早在 ${formatTime(at)} s，几乎每次重放就都是这个结局。`,
   gradually: '不是在某一刻：它是逐渐变得可能的。',

@@ -3,8 +3,16 @@
 import type { Glossary } from '#web/i18n/glossary.ts';
 
 export const chineseGlossary: Glossary = {
-  leader: { name: '领导者 leader', means: '决定所有写入次序的那一个成员，其他成员复制它的日志。', found: '领导者' },
-  term: { name: '任期 term', means: '每次选举都会增大的编号：它说明哪个领导者最新，一个任期最多只有一个领导者。', found: '任期' },
+  leader: {
+    name: '领导者 leader',
+    means: '决定所有写入次序的那一个成员，其他成员复制它的日志。',
+    found: '领导者',
+  },
+  term: {
+    name: '任期 term',
+    means: '每次选举都会增大的编号：它说明哪个领导者最新，一个任期最多只有一个领导者。',
+    found: '任期',
+  },
   candidate: { name: '候选者 candidate', means: '正在请求其他成员投票的成员。', found: '候选者' },
   'pre-candidate': {
     name: '预候选者 pre-candidate',
@@ -13,20 +21,65 @@ export const chineseGlossary: Glossary = {
   },
   quorum: {
     name: '多数派 quorum',
-    means: '超过半数的成员：3 个中的 2 个，5 个中的 3 个。任何两个多数派都有共同的成员，所以达成一致的内容不会被遗忘。',
+    means:
+      '超过半数的成员：3 个中的 2 个，5 个中的 3 个。任何两个多数派都有共同的成员，所以达成一致的内容不会被遗忘。',
     found: '多数派',
   },
-  log: { name: '日志 log', means: '按次序排列的所有修改；每个成员的磁盘上都有一份，其中每个修改是一个条目。', found: '日志' },
-  committed: { name: '已提交 committed', means: '多数派已把条目落盘，以后的领导者都不会丢失它。', found: '已提交' },
-  applied: { name: '已应用 applied', means: '成员已执行这个已提交的条目：它用来响应的数据中已有这个修改。', found: '已?应用' },
-  heartbeat: { name: '心跳 heartbeat', means: '领导者用来表明自己还在的短消息；一段时间收不到，就会有成员请求投票。', found: '心跳' },
-  match: { name: 'match（●）', means: '领导者所知的、该成员已落盘的最后一个条目。', found: '● match' },
+  log: {
+    name: '日志 log',
+    means: '按次序排列的所有修改；每个成员的磁盘上都有一份，其中每个修改是一个条目。',
+    found: '日志',
+  },
+  committed: {
+    name: '已提交 committed',
+    means: '多数派已把条目落盘，以后的领导者都不会丢失它。',
+    found: '已提交',
+  },
+  applied: {
+    name: '已应用 applied',
+    means: '成员已执行这个已提交的条目：它用来响应的数据中已有这个修改。',
+    found: '已?应用',
+  },
+  heartbeat: {
+    name: '心跳 heartbeat',
+    means: '领导者用来表明自己还在的短消息；一段时间收不到，就会有成员请求投票。',
+    found: '心跳',
+  },
+  match: {
+    name: 'match（●）',
+    means: '领导者所知的、该成员已落盘的最后一个条目。',
+    found: '● match',
+  },
   next: { name: 'next（▸）', means: '领导者接下来要发给该成员的条目。', found: '▸ next' },
-  bootstrap: { name: '启动条目 bootstrap', means: '每份日志最前面的条目：记录新集群有哪些成员。', found: '启动条目' },
-  publish: { name: 'publish', means: '成员启动后写入的条目：告诉所有成员它的名称，以及客户端怎样连接它。', found: String.raw`\bpublish\b` },
-  empty: { name: '∅', means: '空条目：新领导者最先写入它，它提交时，之前的条目也随之提交。', found: '∅' },
-  snapshot: { name: '快照 snapshot', means: '截至某个条目的全部数据的副本；在它之前的日志可以丢弃。', found: '快照' },
-  revision: { name: '修订版本 revision', means: '数据每次修改都会增大的编号；可以读取较早修订版本的数据。', found: '修订版本' },
+  bootstrap: {
+    name: '启动条目 bootstrap',
+    means: '每份日志最前面的条目：记录新集群有哪些成员。',
+    found: '启动条目',
+  },
+  publish: {
+    name: 'publish',
+    means: '成员启动后写入的条目：告诉所有成员它的名称，以及客户端怎样连接它。',
+    found: String.raw`\bpublish\b`,
+  },
+  empty: {
+    name: '∅',
+    means: '空条目：新领导者最先写入它，它提交时，之前的条目也随之提交。',
+    found: '∅',
+  },
+  snapshot: {
+    name: '快照 snapshot',
+    means: '截至某个条目的全部数据的副本；在它之前的日志可以丢弃。',
+    found: '快照',
+  },
+  revision: {
+    name: '修订版本 revision',
+    means: '数据每次修改都会增大的编号；可以读取较早修订版本的数据。',
+    found: '修订版本',
+  },
   lease: { name: '租约 lease', means: '键的时限：没有按时续约，键就会被删除。', found: '租约' },
-  watch: { name: '监听 watch', means: '一直保持的请求：键的每次修改都按次序通知客户端。', found: '监听' },
+  watch: {
+    name: '监听 watch',
+    means: '一直保持的请求：键的每次修改都按次序通知客户端。',
+    found: '监听',
+  },
 };

@@ -10,7 +10,8 @@ export const chineseHistory: typeof englishHistory = {
       case 'linearizable':
         return '可线性化：存在一种次序，能解释所有操作的响应。';
       case 'not linearizable':
-        if (operations.length === 1) return `不可线性化：无论其他操作如何进行，没有任何次序能解释 ${count} 个操作中的这一个。`;
+        if (operations.length === 1)
+          return `不可线性化：无论其他操作如何进行，没有任何次序能解释 ${count} 个操作中的这一个。`;
         return `不可线性化：没有任何次序能解释 ${count} 个操作中的这 ${operations.length} 个；去掉其中任何一个（连同读到其值的操作），就能找到这样的次序。`;
       case 'undecided':
         return '无法判定：可能的次序太多，搜索已中止。';
@@ -21,13 +22,15 @@ export const chineseHistory: typeof englishHistory = {
     'not linearizable': '| 找到的最长次序 · 红色：其中没有一个能排在后面',
     undecided: '右端开口：不知道是否执行过',
   },
-  begins: (initial) => `开始时的值：${initial.map((value) => (value === 'nothing' ? '无' : value)).join(' / ')}。`,
+  begins: (initial) =>
+    `开始时的值：${initial.map((value) => (value === 'nothing' ? '无' : value)).join(' / ')}。`,
   shown: (shown, count) => `${count} 个操作中的前 ${shown} 个。`,
   failed: (line, message) => `${line === 0 ? '' : `第 ${line} 行：`}${message}`,
   model: '对照的模型',
   initial: '初始值',
   initialHint: '0、文本、nil；未知填 ?',
-  place: ({ by, begin, end }) => `${by === 'line' ? '行' : '时间'} ${begin}${end === undefined ? '，没有响应' : ` 至 ${end}`}`,
+  place: ({ by, begin, end }) =>
+    `${by === 'line' ? '行' : '时间'} ${begin}${end === undefined ? '，没有响应' : ` 至 ${end}`}`,
   guessed: '与操作相符的模型',
   models: {
     register: '一个值：读、写',

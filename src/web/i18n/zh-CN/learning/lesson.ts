@@ -30,7 +30,8 @@ export const chineseLesson: typeof englishLesson = {
   sheet: '给老师',
   print: '打印',
   sheetWorking: (done, all) => `集群正在找出答案：${all} 课中已完成 ${done} 课。`,
-  sheetAbout: '打开这一课，按 w 进入演示模式。问题会一直等到你展示结果：先数举手人数。时间包括阅读和讨论。',
+  sheetAbout:
+    '打开这一课，按 w 进入演示模式。问题会一直等到你展示结果：先数举手人数。时间包括阅读和讨论。',
   minutes: (minutes) => `约 ${minutes} 分钟`,
   beliefOf: '它要纠正的想法：',
   kinds: { see: '看', predict: '问', do: '做', understand: '总结' },
@@ -52,14 +53,18 @@ export const chineseLesson: typeof englishLesson = {
   allScenarios: '全部场景',
   defects: {
     title: 'etcd 的缺陷与意外行为',
-    about: '每一个都曾报告给 etcd，这里由引擎重演：会看到什么、原因、哪个版本修复、如何应对。链接会直接打开那一刻。',
+    about:
+      '每一个都曾报告给 etcd，这里由引擎重演：会看到什么、原因、哪个版本修复、如何应对。链接会直接打开那一刻。',
     all: '全部缺陷与意外行为',
     issue: (number) => `etcd issue ${number}`,
   },
   heard: '客户端得到的响应',
   listing: '正在读取课程列表。',
   quiz: '测验',
-  score: (right, questions) => (right === questions ? `${questions} 题全部一次答对。` : `${questions} 题中一次答对 ${right} 题。`),
+  score: (right, questions) =>
+    right === questions
+      ? `${questions} 题全部一次答对。`
+      : `${questions} 题中一次答对 ${right} 题。`,
   known: '一次答对',
   lookAgain: '值得再看一看',
   unasked: '还没有回答',

@@ -15,7 +15,8 @@ function breach(drawing: StateSketch, found: Breach): string {
   const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
   const name = nameOf(found);
   const before = (place: Place | undefined): string =>
-    drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') || '空';
+    drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') ||
+    '空';
   switch (rule) {
     case 'no-holes':
       return `${name} 缺少条目 ${entry}，后面却还有条目：成员只有在拥有前一个条目后才接收下一个。`;
@@ -27,7 +28,8 @@ function breach(drawing: StateSketch, found: Breach): string {
       return `${name} 和 ${nameOf(other)} 都是任期 ${term} 的领导者：每个成员在一个任期里只投一票，所以只有一个能得到多数派的选票。`;
     case 'own-term': {
       const leads = drawing[found.member]?.leads;
-      if (entry === 0) return `${name} 领导任期 ${leads}，所以它自己的任期是 ${leads}，不是 ${term}。`;
+      if (entry === 0)
+        return `${name} 领导任期 ${leads}，所以它自己的任期是 ${leads}，不是 ${term}。`;
       return leads === undefined
         ? `${name} 的条目 ${entry} 属于任期 ${term}：拥有它的成员已进入该任期，而成员自己的任期从不变小。`
         : `${name} 的条目 ${entry} 属于任期 ${term}：拥有它的成员已进入该任期，不再领导更早的任期。`;
@@ -47,7 +49,8 @@ function breach(drawing: StateSketch, found: Breach): string {
   }
 }
 
-const entries = (from: number, to: number): string => (from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`);
+const entries = (from: number, to: number): string =>
+  from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`;
 
 export const chinesePossible: typeof englishPossible = {
   title: '这种状态可能吗？',
@@ -84,13 +87,17 @@ export const chinesePossible: typeof englishPossible = {
   chosen: (name, index) => `${name}，条目 ${index}`,
   noneChosen: '选择一个条目来修改。',
   fromCluster: (leftOut, lower) =>
-    [leftOut === 0 ? '' : `省略了所有成员共有的前 ${leftOut} 个条目。`, lower === 0 ? '' : `任期比集群中的小 ${lower}。`].join(''),
+    [
+      leftOut === 0 ? '' : `省略了所有成员共有的前 ${leftOut} 个条目。`,
+      lower === 0 ? '' : `任期比集群中的小 ${lower}。`,
+    ].join(''),
   tooMuch: '当前集群各份日志的差别太大，无法画出。',
   working: '正在寻找到达该状态的路径…',
   cancel: '取消',
   possible: '可能。这次运行会到达该状态：',
   impossible: '不可能。',
-  notFound: (steps) => `在 ${steps} 步内，既没有找到到达该状态的运行，也没有证明它不存在。这不等于“不可能”。`,
+  notFound: (steps) =>
+    `在 ${steps} 步内，既没有找到到达该状态的运行，也没有证明它不存在。这不等于“不可能”。`,
   notPlayed: '没有规则禁止它，但集群没有按应当到达该状态的运行进行。',
   play: '重现这次运行',
   playing: '正在重现…',
@@ -111,5 +118,6 @@ export const chinesePossible: typeof englishPossible = {
   comesAlone: (name, term) => `${name} 进入任期 ${term}：它请求投票，但没有成员听到。`,
   die: (names) => `${names.join('、')} 停止。`,
   writes: (from, to) => (to < from ? '它没有写入条目。' : `它写入${entries(from, to)}。`),
-  reaches: (members, { length, commits }) => `${members.join('、')} 得到它的日志，直到条目 ${length}${commits ? '，该条目由此提交' : ''}。`,
+  reaches: (members, { length, commits }) =>
+    `${members.join('、')} 得到它的日志，直到条目 ${length}${commits ? '，该条目由此提交' : ''}。`,
 };

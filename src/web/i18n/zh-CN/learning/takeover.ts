@@ -9,23 +9,30 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
   return first === last ? `条目 ${first ?? 0}` : `条目 ${first ?? 0} 到 ${last ?? 0}`;
 };
 
-const holders = ({ others }: DecisionPrompt, index: number): number => 1 + others.filter((other) => other.index >= index).length;
+const holders = ({ others }: DecisionPrompt, index: number): number =>
+  1 + others.filter((other) => other.index >= index).length;
 
 const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string>> = {
-  vote: ({ from, term, place }) => `${from} 请你在任期 ${term} 投它一票。它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
-  'pre-vote': ({ from, term, place }) => `${from} 问你：在任期 ${term} 会投它吗？它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
+  vote: ({ from, term, place }) =>
+    `${from} 请你在任期 ${term} 投它一票。它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
+  'pre-vote': ({ from, term, place }) =>
+    `${from} 问你：在任期 ${term} 会投它吗？它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   votes: ({ from, votes, majority }) =>
     `${from} 已响应。多数派至少 ${majority} 票；你有 ${votes.length} 票${votes.length === 0 ? '' : `，来自 ${votes.join('、')}`}。`,
   append: (asked) =>
     asked.entries.length === 0
       ? `${asked.from} 是任期 ${asked.term} 的领导者，它问你的日志里有没有任期 ${asked.place.term} 的条目 ${asked.place.index}。`
       : `${asked.from} 是任期 ${asked.term} 的领导者，发来${entries(asked)}，接在任期 ${asked.place.term} 的条目 ${asked.place.index} 后面。`,
-  'old-leader': ({ from, term, self }) => `${from} 自称是任期 ${term} 的领导者。你在任期 ${self.term}。`,
+  'old-leader': ({ from, term, self }) =>
+    `${from} 自称是任期 ${term} 的领导者。你在任期 ${self.term}。`,
   'other-leader': ({ from, term, self }) =>
-    term > self.term ? `${from} 的消息属于任期 ${term}。你在任期 ${self.term}。` : `${from} 说它领导任期 ${term}。`,
+    term > self.term
+      ? `${from} 的消息属于任期 ${term}。你在任期 ${self.term}。`
+      : `${from} 说它领导任期 ${term}。`,
   commit: ({ from, place }) => `${from} 已保存到条目 ${place.index}。日志提交到哪里了？`,
   refused: ({ from, place }) => `${from} 拒绝了你发的内容：它没有你的条目 ${place.index}。`,
-  snapshot: ({ from, place, self }) => `${from} 发来快照，内容到条目 ${place.index} 为止。你的日志到 ${self.last.index} 结束。`,
+  snapshot: ({ from, place, self }) =>
+    `${from} 发来快照，内容到条目 ${place.index} 为止。你的日志到 ${self.last.index} 结束。`,
   read: ({ from }) => `${from} 要替客户端读取。它必须先应用到日志的哪里？`,
   proposal: ({ from }) => `${from} 转来客户端要写入的内容。`,
   'timeout-now': ({ from }) => `${from} 把领导权交给你。`,
@@ -34,7 +41,10 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string
 const IGNORE = { text: '不响应', because: '它会再问的。' };
 
 const CHOICES: Readonly<
-  Record<QuestionKind, Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>>
+  Record<
+    QuestionKind,
+    Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>
+  >
 > = {
   vote: {
     grant: { text: '投它一票', because: '这个任期我还没投过票，而且它的日志不比我的旧。' },
@@ -107,29 +117,37 @@ const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['a
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
-  if (kind === 'commit') return index === self.commit ? `到条目 ${index}，和之前一样` : `到条目 ${index}`;
+  if (kind === 'commit')
+    return index === self.commit ? `到条目 ${index}，和之前一样` : `到条目 ${index}`;
   return choicesOf(asked)[does]?.text ?? does;
 }
 
 const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = {
   free: ({ kind }) =>
-    kind === 'vote' ? '这个任期你还没投过票，而且它的日志不比你的旧。' : '你收不到领导者的消息，而且它的日志不比你的旧。',
+    kind === 'vote'
+      ? '这个任期你还没投过票，而且它的日志不比你的旧。'
+      : '你收不到领导者的消息，而且它的日志不比你的旧。',
   again: () => '这个任期的票已经给了它，再说一次什么也不会改变。',
-  'voted-for-other': ({ self }) => `这个任期的票已经投给了${self.vote === undefined ? '别的成员' : ` ${self.vote}`}。每个任期只有一票。`,
-  'follows-a-leader': ({ self }) => `这个任期已经由${self.lead === undefined ? '别的成员' : ` ${self.lead} `}领导。`,
+  'voted-for-other': ({ self }) =>
+    `这个任期的票已经投给了${self.vote === undefined ? '别的成员' : ` ${self.vote}`}。每个任期只有一票。`,
+  'follows-a-leader': ({ self }) =>
+    `这个任期已经由${self.lead === undefined ? '别的成员' : ` ${self.lead} `}领导。`,
   'log-not-up-to-date': () => '你的日志比它的新。领导者必须拥有全部已提交的内容。',
   'lower-term': ({ term }) => `任期 ${term} 已经结束。`,
-  'in-lease': ({ self }) => `你刚刚还收到${self.lead === undefined ? '领导者' : ` ${self.lead} `}的消息。有领导者时，不选别的。`,
+  'in-lease': ({ self }) =>
+    `你刚刚还收到${self.lead === undefined ? '领导者' : ` ${self.lead} `}的消息。有领导者时，不选别的。`,
   fits: () => '前一个条目在你的日志里。',
   conflict: () => '前一个条目在你的日志里。你原来写在后面的从未提交，会被替换。',
   'has-it-all': () => '这些你都有了，你也这样响应。',
   'no-match': ({ place }) => `你的条目 ${place.index} 是另一个：再往前日志才一致。`,
   gap: ({ self }) => `你的日志到 ${self.last.index} 结束。没有前一个条目，后面的就没有位置。`,
-  'old-term': ({ term, from }) => `任期 ${term} 已经结束，它的一切都不再算数。你的响应会让 ${from} 知道。`,
+  'old-term': ({ term, from }) =>
+    `任期 ${term} 已经结束，它的一切都不再算数。你的响应会让 ${from} 知道。`,
   'higher-term': ({ term }) => `任期 ${term} 已经开始。更早任期的领导者要退位。`,
   elected: ({ from }) => `这个任期，多数派选了 ${from}。`,
   majority: ({ kind }) => (kind === 'votes' ? '多数派支持你。' : '多数派已把它落盘。'),
-  'no-majority': ({ kind }) => (kind === 'votes' ? '还没有得到多数派的选票。' : '没有多数派拥有更多。'),
+  'no-majority': ({ kind }) =>
+    kind === 'votes' ? '还没有得到多数派的选票。' : '没有多数派拥有更多。',
   lost: () => '多数派反对你。',
   'older-term': () => '多数派有它，但它属于更早的任期：只能和你自己任期的条目一起提交。',
   'goes-back': () => '再往前总有一处日志一致。从那里起，它接收你的日志。',
@@ -163,9 +181,12 @@ function consequence({ asked: { kind }, chosen, risk }: VerdictView): string {
 
 function harmless(kind: QuestionKind, does: DecisionName | undefined): string {
   if (does === 'ignore') return '没有破坏什么：消息本来就会丢失，然后重发。';
-  if (does === 'acknowledge') return '没存就不能说已存。领导者很快会提到你没有的条目，那时 etcd 会自己停止。';
+  if (does === 'acknowledge')
+    return '没存就不能说已存。领导者很快会提到你没有的条目，那时 etcd 会自己停止。';
   if (kind === 'vote' || kind === 'pre-vote' || kind === 'votes')
-    return does === 'grant' ? '没有破坏什么：最多多一次不必要的选举。' : '没有破坏什么：只是选举更久。';
+    return does === 'grant'
+      ? '没有破坏什么：最多多一次不必要的选举。'
+      : '没有破坏什么：只是选举更久。';
   if (kind === 'append') return '没有破坏什么：领导者往回退，再发一次。';
   return kind === 'commit' ? '没有破坏什么：只是晚一点提交。' : '没有破坏什么：只是多花一点时间。';
 }

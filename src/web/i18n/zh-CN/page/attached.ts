@@ -38,11 +38,14 @@ export const chineseAttached: RemoteMessages = {
   },
   attach: {
     title: '显示真实集群',
-    explained: '由 etcd-playground 命令询问这些成员，不询问其他任何地址。密码和密钥只保存在它的内存中。这里的集群会等你回来。',
+    explained:
+      '由 etcd-playground 命令询问这些成员，不询问其他任何地址。密码和密钥只保存在它的内存中。这里的集群会等你回来。',
     elsewhere: '由一个单独的页面从本浏览器询问各成员。当前页面只能访问自己的主机。',
     open: '打开该页面',
-    command: '命令 etcd-playground --attach 也能做到，而且没有浏览器的限制：可以使用证书，加上 --write 还可以修改。',
-    direct: (origin) => `本页面从你的浏览器询问各成员，只读，不保存密码和密钥。etcd 默认允许这样做，除非启动时的 --cors 不包括 ${origin}。`,
+    command:
+      '命令 etcd-playground --attach 也能做到，而且没有浏览器的限制：可以使用证书，加上 --write 还可以修改。',
+    direct: (origin) =>
+      `本页面从你的浏览器询问各成员，只读，不保存密码和密钥。etcd 默认允许这样做，除非启动时的 --cors 不包括 ${origin}。`,
     secure: '由于本页面通过 https:// 打开，浏览器只允许它访问 https:// 地址和本机地址。',
     endpoints: '地址，写法与 etcdctl 相同',
     more: '用户和证书',
@@ -90,10 +93,12 @@ export const chineseAttached: RemoteMessages = {
     size: '数据',
     version: '版本',
   },
-  size: (used, whole, quota) => `${whole} 中已用 ${used}${quota === undefined ? '' : `；配额 ${quota}`}`,
+  size: (used, whole, quota) =>
+    `${whole} 中已用 ${used}${quota === undefined ? '' : `；配额 ${quota}`}`,
   copy: {
     title: '复制一份',
-    explained: (keys, bytes) => `在这个标签页里新建一个集群，以当前的键开始，可以放心破坏。最多 ${keys} 个键、${bytes}；不包括租约。`,
+    explained: (keys, bytes) =>
+      `在这个标签页里新建一个集群，以当前的键开始，可以放心破坏。最多 ${keys} 个键、${bytes}；不包括租约。`,
     prefix: '键的前缀（留空表示全部）',
     take: '复制一份',
     cut: (copied, count) => `${count} 个键中只放得下前 ${copied} 个。`,
@@ -112,14 +117,16 @@ export const chineseAttached: RemoteMessages = {
     'wrong-name': '它的证书属于其他主机名或 IP 地址',
     'wants-certificate': '要求客户端提供证书',
     'rejects-certificate': '拒绝了客户端证书',
-    'common-name': '它的 JSON 网关拒绝带通用名称（CN）的客户端证书。这类证书需要 gRPC：请对客户端端口运行 etcd-playground --attach',
+    'common-name':
+      '它的 JSON 网关拒绝带通用名称（CN）的客户端证书。这类证书需要 gRPC：请对客户端端口运行 etcd-playground --attach',
     'gateway-blocked':
       '是 etcd，但拦截了对 JSON 网关的请求。启用认证且客户端证书带通用名称（CN）时，etcd 会这样做。请运行使用 gRPC 的 etcd-playground --attach',
     'not-etcd': '有响应，但不像 etcd：这是客户端端口吗？',
     'too-old': '是早于 3.4 的 etcd',
     'no-gateway': '是 etcd，但这里没有 JSON 网关：这可能是成员之间的端口，或者网关已被禁用',
     'other-cluster': '与第一个响应的成员不属于同一个集群',
-    'no-answer': '没有给本浏览器响应：该处没有程序在监听，证书不受信任，它要求客户端证书，或者它的 --cors 不包括本站点',
+    'no-answer':
+      '没有给本浏览器响应：该处没有程序在监听，证书不受信任，它要求客户端证书，或者它的 --cors 不包括本站点',
     'too-large': '给出的响应过大',
     failed: '返回了意外的错误',
     said: '拒绝了请求',

@@ -53,7 +53,8 @@ export const chineseControls: ControlMessages = {
     spreadTimers: '选举计时器错开',
     diskFsync: '落盘 fsync 失败',
     diskNormal: (micros) => `恢复速度：${durationText(micros)}`,
-    clockRate: (rate) => (rate === 1 ? '恢复正常' : rate > 1 ? `以 ${rate} 倍速运行` : `慢到 1/${1 / rate}`),
+    clockRate: (rate) =>
+      rate === 1 ? '恢复正常' : rate > 1 ? `以 ${rate} 倍速运行` : `慢到 1/${1 / rate}`,
     cutBoth: '双向切断',
     cutOne: (from, to) => `切断 ${from} → ${to}`,
     joinBoth: '双向恢复',

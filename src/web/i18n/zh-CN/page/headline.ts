@@ -26,7 +26,10 @@ export function chineseHeadline(situation: ClusterSummary): RichText {
   if (broken === undefined) return standing(situation);
   const name = CHINESE_PROPERTIES[broken.property].name;
   const more = broken.others === 0 ? '' : `等 ${broken.others + 1} 项`;
-  return joinPhrases([say`${formatTime(broken.at)} s 时保证被破坏：“${name}”${more}。`, standing(situation)], '');
+  return joinPhrases(
+    [say`${formatTime(broken.at)} s 时保证被破坏：“${name}”${more}。`, standing(situation)],
+    '',
+  );
 }
 
 /** Who leads, what is committed, who is not well. */
@@ -36,16 +39,33 @@ function standing(situation: ClusterSummary): RichText {
     case 'booting':
       return say`成员正在启动。`;
     case 'no-leader': {
-      if (!headline.quorumPossible) return joinPhrases([say`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)], '');
+      if (!headline.quorumPossible)
+        return joinPhrases(
+          [say`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)],
+          '',
+        );
       const { claims } = situation;
       if (claims !== undefined)
-        return joinPhrases([say`${claims.name} 是任期 ${claims.term} 的领导者，但没有多数派跟随它。`, ...troubles(situation)], '');
-      if (headline.electing.length === 0) return joinPhrases([say`没有领导者，都在等待选举超时。`, ...troubles(situation)], '');
-      return joinPhrases([say`没有领导者。${chineseList(headline.electing)} 正在请求投票。`, ...troubles(situation)], '');
+        return joinPhrases(
+          [
+            say`${claims.name} 是任期 ${claims.term} 的领导者，但没有多数派跟随它。`,
+            ...troubles(situation),
+          ],
+          '',
+        );
+      if (headline.electing.length === 0)
+        return joinPhrases([say`没有领导者，都在等待选举超时。`, ...troubles(situation)], '');
+      return joinPhrases(
+        [say`没有领导者。${chineseList(headline.electing)} 正在请求投票。`, ...troubles(situation)],
+        '',
+      );
     }
     case 'leader':
       return joinPhrases(
-        [say`${headline.leader} 是任期 ${headline.term} 的领导者，已提交到 ${headline.commit}。`, ...troubles(situation)],
+        [
+          say`${headline.leader} 是任期 ${headline.term} 的领导者，已提交到 ${headline.commit}。`,
+          ...troubles(situation),
+        ],
         '',
       );
   }

@@ -16,8 +16,10 @@ const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
 export const chineseSnapshot: SnapshotMessages = {
   title: (file) => `快照 ${file}`,
   working: '正在读取…',
-  problem: (problem, max) => `${PROBLEMS[problem]}${problem === 'too-large' ? `最多读取 ${max}。` : ''}当前集群没有变化。`,
-  found: (version, revision) => `etcd${version === '' ? '' : ` ${version}`}，修订版本 ${revision}。`,
+  problem: (problem, max) =>
+    `${PROBLEMS[problem]}${problem === 'too-large' ? `最多读取 ${max}。` : ''}当前集群没有变化。`,
+  found: (version, revision) =>
+    `etcd${version === '' ? '' : ` ${version}`}，修订版本 ${revision}。`,
   count: (count, prefix) => `${prefix === '' ? '' : `以 ${prefix} 开头的`}键共 ${count} 个。`,
   cut: (copied) => `只放得下前 ${copied} 个。`,
   explained: (keys, bytes) =>

@@ -50,17 +50,30 @@ const HALF: Readonly<Record<IncidentSpan['role'], number>> = {
 /** Its term is not what matters then. */
 const BROKEN: readonly IncidentSpan['role'][] = ['down', 'cut', 'frozen'];
 /** About what a text takes, px: a Chinese character is as wide as two letters. */
-const widthOf = (text: string): number => [...text].reduce((sum, letter) => sum + (letter > '\u2e80' ? 12.5 : 7.2), 10);
+const widthOf = (text: string): number =>
+  [...text].reduce((sum, letter) => sum + (letter > '\u2e80' ? 12.5 : 7.2), 10);
 
-function Span({ span, words }: { readonly span: IncidentSpan; readonly words: Words }): JSX.Element {
+function Span({
+  span,
+  words,
+}: {
+  readonly span: IncidentSpan;
+  readonly words: Words;
+}): JSX.Element {
   const { x, width, role, term, isSuggested } = span;
   const half = HALF[role];
   const short = words.page.spans[role];
   const text = BROKEN.includes(role) ? short : words.page.withTerm(short, term);
   const shown = role === 'follower' ? undefined : [text, short].find((one) => widthOf(one) < width);
   return (
-    <g className={`incident-span incident-${role}${isSuggested ? ' incident-doubt' : ''} ${termClass(term)}`}>
-      {role === 'down' ? <path d={`M${x} 0h${width}`} /> : <rect x={x} y={-half} width={width} height={2 * half} rx={2} />}
+    <g
+      className={`incident-span incident-${role}${isSuggested ? ' incident-doubt' : ''} ${termClass(term)}`}
+    >
+      {role === 'down' ? (
+        <path d={`M${x} 0h${width}`} />
+      ) : (
+        <rect x={x} y={-half} width={width} height={2 * half} rx={2} />
+      )}
       {shown !== undefined && (
         <text x={x + 6} y={role === 'leader' ? 4.5 : role === 'down' ? -6 : 4}>
           {shown}
@@ -116,7 +129,11 @@ function Lane({ lane, scene, words, titleOf, onChoose }: LaneProps): JSX.Element
         <Span key={`${span.x}.${span.role}.${span.term}`} span={span} words={words} />
       ))}
       {lane.slow.map(({ x, width, isSuggested }) => (
-        <path key={x} className={isSuggested ? 'incident-slow incident-doubt' : 'incident-slow'} d={`M${x} 17h${width}`} />
+        <path
+          key={x}
+          className={isSuggested ? 'incident-slow incident-doubt' : 'incident-slow'}
+          d={`M${x} 17h${width}`}
+        />
       ))}
       {lane.ranges.map(({ x, width, event }) => (
         <path key={event} className="incident-range" d={`M${x} 14v6m0 -3h${width}m0 -3v6`} />
@@ -136,13 +153,26 @@ export interface IncidentDrawingProps {
   readonly onChoose: (event: number) => void;
 }
 
-export function IncidentDrawing({ scene, words, titleOf, onChoose }: IncidentDrawingProps): JSX.Element {
+export function IncidentDrawing({
+  scene,
+  words,
+  titleOf,
+  onChoose,
+}: IncidentDrawingProps): JSX.Element {
   const { width, height, left, terms, lanes, gaps, ticks, chosen } = scene;
   const bottom = height - INCIDENT.ticks;
   return (
-    <svg className="incident-drawing" width={width} height={height} role="img" aria-label={words.page.drawing}>
+    <svg
+      className="incident-drawing"
+      width={width}
+      height={height}
+      role="img"
+      aria-label={words.page.drawing}
+    >
       {terms.map(({ term, leader, x, width: wide }) => {
-        const text = [words.page.leads(term, leader), words.page.term(term), String(term)].find((one) => widthOf(one) < wide);
+        const text = [words.page.leads(term, leader), words.page.term(term), String(term)].find(
+          (one) => widthOf(one) < wide,
+        );
         return (
           <g key={term} className={`term-band ${termClass(term)}`}>
             <rect x={x} y={0} width={Math.max(0, wide)} height={bottom} />
@@ -162,9 +192,18 @@ export function IncidentDrawing({ scene, words, titleOf, onChoose }: IncidentDra
           </text>
         </g>
       ))}
-      {chosen !== undefined && <path className="incident-chosen" d={`M${chosen} ${INCIDENT.terms}V${bottom}`} />}
+      {chosen !== undefined && (
+        <path className="incident-chosen" d={`M${chosen} ${INCIDENT.terms}V${bottom}`} />
+      )}
       {lanes.map((lane) => (
-        <Lane key={lane.member} lane={lane} scene={scene} words={words} titleOf={titleOf} onChoose={onChoose} />
+        <Lane
+          key={lane.member}
+          lane={lane}
+          scene={scene}
+          words={words}
+          titleOf={titleOf}
+          onChoose={onChoose}
+        />
       ))}
       {ticks.map(({ x, at }) => (
         <g key={x} className="timeline-tick" transform={`translate(${x} ${bottom})`}>

@@ -30,7 +30,11 @@ const WIDTH_MAX = 12_000;
  * @param left px before the axis
  * @param width px that there are; the drawing may need more
  */
-export function incidentAxis(instants: readonly number[], left: number, width: number): IncidentAxis {
+export function incidentAxis(
+  instants: readonly number[],
+  left: number,
+  width: number,
+): IncidentAxis {
   const sorted = [...new Set(instants)].toSorted((a, b) => a - b);
   const knots = [{ at: sorted[0] ?? 0, drawn: 0 }];
   const cuts: { from: number; to: number; length: number }[] = [];
@@ -39,7 +43,11 @@ export function incidentAxis(instants: readonly number[], left: number, width: n
     const length = at - last.at;
     if (length > QUIET) {
       const [from, to] = [last.drawn + MARGIN, last.drawn + MARGIN + CUT_TO];
-      knots.push({ at: last.at + MARGIN, drawn: from }, { at: at - MARGIN, drawn: to }, { at, drawn: to + MARGIN });
+      knots.push(
+        { at: last.at + MARGIN, drawn: from },
+        { at: at - MARGIN, drawn: to },
+        { at, drawn: to + MARGIN },
+      );
       cuts.push({ from, to, length: length - 2 * MARGIN });
     } else knots.push({ at, drawn: last.drawn + length });
   }
@@ -56,6 +64,10 @@ export function incidentAxis(instants: readonly number[], left: number, width: n
   return {
     width: Math.ceil(left + room),
     x,
-    gaps: cuts.map(({ from, to, length }) => ({ x: round(left + from * px), width: round((to - from) * px), length })),
+    gaps: cuts.map(({ from, to, length }) => ({
+      x: round(left + from * px),
+      width: round((to - from) * px),
+      length,
+    })),
   };
 }

@@ -38,11 +38,16 @@ describe('the lanes of an incident', () => {
 
   it('show how far a time may be off, by the clock that tells it', () => {
     const lane = (doubt: number) =>
-      incidentScene({ ...sampleIncident(), clocks: [{ member: 'db-1', shift: 0, doubt }] }, 8, 900).lanes.find(
-        ({ member }) => member === 'b2',
-      );
+      incidentScene(
+        { ...sampleIncident(), clocks: [{ member: 'db-1', shift: 0, doubt }] },
+        8,
+        900,
+      ).lanes.find(({ member }) => member === 'b2');
     expect(lane(2)?.ranges).toEqual([]);
-    const [mark, range] = [lane(1000)?.marks[0]?.x ?? NaN, lane(1000)?.ranges[0] ?? { x: NaN, width: NaN }];
+    const [mark, range] = [
+      lane(1000)?.marks[0]?.x ?? NaN,
+      lane(1000)?.ranges[0] ?? { x: NaN, width: NaN },
+    ];
     expect(range.x).toBeLessThan(mark);
     expect(range.x + range.width).toBeGreaterThan(mark);
   });
@@ -51,9 +56,17 @@ describe('the lanes of an incident', () => {
     const incident = sampleIncident();
     const [event] = incident.events;
     if (event === undefined) throw new Error('nothing happened');
-    const events = [0, 1, 2].map((after) => ({ ...event, what: 'start' as const, at: event.at + after }));
-    const marks = incidentScene({ ...incident, events }, 8, 900).lanes.flatMap((lane) => lane.marks);
+    const events = [0, 1, 2].map((after) => ({
+      ...event,
+      what: 'start' as const,
+      at: event.at + after,
+    }));
+    const marks = incidentScene({ ...incident, events }, 8, 900).lanes.flatMap(
+      (lane) => lane.marks,
+    );
     expect(marks).toHaveLength(3);
-    expect(marks.every(({ x }, at) => at === 0 || x - (marks[at - 1]?.x ?? 0) >= INCIDENT.mark)).toBe(true);
+    expect(
+      marks.every(({ x }, at) => at === 0 || x - (marks[at - 1]?.x ?? 0) >= INCIDENT.mark),
+    ).toBe(true);
   });
 });

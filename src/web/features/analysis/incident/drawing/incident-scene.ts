@@ -1,7 +1,10 @@
 /** An incident of a real cluster as lanes: who led in which term, and what happened to each member. Numbers only. */
 
 import type { EventKind, Incident, IncidentEvent, RoleSpan } from '#analysis/incident/incident.ts';
-import { incidentAxis, type IncidentGap } from '#web/features/analysis/incident/drawing/incident-axis.ts';
+import {
+  incidentAxis,
+  type IncidentGap,
+} from '#web/features/analysis/incident/drawing/incident-axis.ts';
 import { round } from '#web/shared/drawing/point.ts';
 
 export const INCIDENT = { terms: 22, lane: 46, mark: 18, ticks: 24, right: 36 } as const;
@@ -29,16 +32,29 @@ export interface IncidentLane {
   readonly spans: readonly IncidentSpan[];
   readonly marks: readonly IncidentMark[];
   /** Where the lines or the clocks leave open when an event happened. */
-  readonly ranges: readonly { readonly x: number; readonly width: number; readonly event: number }[];
+  readonly ranges: readonly {
+    readonly x: number;
+    readonly width: number;
+    readonly event: number;
+  }[];
   /** While its disk was slow. */
-  readonly slow: readonly { readonly x: number; readonly width: number; readonly isSuggested: boolean }[];
+  readonly slow: readonly {
+    readonly x: number;
+    readonly width: number;
+    readonly isSuggested: boolean;
+  }[];
 }
 
 export interface IncidentScene {
   readonly width: number;
   readonly height: number;
   readonly left: number;
-  readonly terms: readonly { readonly term: number; readonly leader: string; readonly x: number; readonly width: number }[];
+  readonly terms: readonly {
+    readonly term: number;
+    readonly leader: string;
+    readonly x: number;
+    readonly width: number;
+  }[];
   readonly lanes: readonly IncidentLane[];
   readonly gaps: readonly IncidentGap[];
   readonly ticks: readonly { readonly x: number; readonly at: number }[];
@@ -53,7 +69,11 @@ const TICK_ROOM = 84;
 const isMarked = ({ what }: IncidentEvent): boolean => what !== 'leader';
 
 /** Marks of one lane next to each other, none on another. */
-function marksOf(member: string, events: readonly IncidentEvent[], x: (at: number) => number): readonly IncidentMark[] {
+function marksOf(
+  member: string,
+  events: readonly IncidentEvent[],
+  x: (at: number) => number,
+): readonly IncidentMark[] {
   let least = -Infinity;
   return events.flatMap((event, at) => {
     if (event.member !== member || !isMarked(event)) return [];
@@ -64,28 +84,48 @@ function marksOf(member: string, events: readonly IncidentEvent[], x: (at: numbe
 }
 
 /** The best clock among those that tell an event counts. What is narrower than the mark is not drawn. */
-function rangesOf(member: string, { events, clocks }: Incident, x: (at: number) => number): IncidentLane['ranges'] {
+function rangesOf(
+  member: string,
+  { events, clocks }: Incident,
+  x: (at: number) => number,
+): IncidentLane['ranges'] {
   return events.flatMap((event, at) => {
     if (event.member !== member || !isMarked(event)) return [];
-    const doubts = clocks.flatMap((clock) => (event.toldBy.includes(clock.member) ? (clock.doubt ?? []) : []));
+    const doubts = clocks.flatMap((clock) =>
+      event.toldBy.includes(clock.member) ? (clock.doubt ?? []) : [],
+    );
     const doubt = doubts.length === 0 ? 0 : Math.min(...doubts);
     // When a member was heard again is known, however long before that the network was mended.
-    const [from, to] = [x((event.what === 'heal' ? event.at : event.from) - doubt), x(event.to + doubt)];
+    const [from, to] = [
+      x((event.what === 'heal' ? event.at : event.from) - doubt),
+      x(event.to + doubt),
+    ];
     return to - from > INCIDENT.mark ? [{ x: from, width: round(to - from), event: at }] : [];
   });
 }
 
 /** @param left px for the names @param width px that there are @param chosen an event, by its place */
-export function incidentScene(incident: Incident, left: number, width: number, chosen?: number): IncidentScene {
+export function incidentScene(
+  incident: Incident,
+  left: number,
+  width: number,
+  chosen?: number,
+): IncidentScene {
   const { events, lanes, elections, from, to } = incident;
-  const instants = [from, to, ...events.flatMap(({ at, until }) => [at, until ?? at]), ...elections.map((one) => one.from)];
+  const instants = [
+    from,
+    to,
+    ...events.flatMap(({ at, until }) => [at, until ?? at]),
+    ...elections.map((one) => one.from),
+  ];
   const known = instants.filter((at) => at >= from && at <= to);
   const axis = incidentAxis(known, left, width - INCIDENT.right);
   const { x } = axis;
   const leaders = events.filter(({ what }) => what === 'leader');
   const end = x(to);
   const ticks: { x: number; at: number }[] = [];
-  for (const at of known.toSorted((a, b) => a - b)) if (x(at) - (ticks.at(-1)?.x ?? -Infinity) >= TICK_ROOM) ticks.push({ x: x(at), at });
+  for (const at of known.toSorted((a, b) => a - b))
+    if (x(at) - (ticks.at(-1)?.x ?? -Infinity) >= TICK_ROOM) ticks.push({ x: x(at), at });
   const event = chosen === undefined ? undefined : events[chosen];
   return {
     width: axis.width + INCIDENT.right,
@@ -112,7 +152,11 @@ export function incidentScene(incident: Incident, left: number, width: number, c
       ranges: rangesOf(member, incident, x),
       slow: events
         .filter((one) => one.what === 'disk-slow' && one.member === member)
-        .map(({ at, until = at, isSuggested }) => ({ x: x(at), width: Math.max(3, x(Math.min(until, to)) - x(at)), isSuggested })),
+        .map(({ at, until = at, isSuggested }) => ({
+          x: x(at),
+          width: Math.max(3, x(Math.min(until, to)) - x(at)),
+          isSuggested,
+        })),
     })),
     gaps: axis.gaps,
     ticks,
