@@ -166,7 +166,7 @@ export function TimelineDrawing({
       {lit.map(({ x, side }) => (
         <path
           key={`${side}.${x}`}
-          className={`timeline-lit tape-${side}`}
+          className={`timeline-lit timeline-${side}`}
           d={side === 'cause' ? `M${x} ${end}l-4 7h8Z` : `M${x} ${end}v8`}
         />
       ))}
