@@ -2,6 +2,8 @@
 
 import { linearRegex } from './linear-regex.mjs';
 
+const WRAPPED_LINES_MAX = 8;
+
 const isConstAssertion = (node) =>
   node.typeAnnotation.type === 'TSTypeReference' && node.typeAnnotation.typeName.name === 'const';
 
@@ -22,7 +24,12 @@ const reasonedAssertion = {
       /\/\/|\/\*/.test(lines[line - 1] ?? '') || /^\s*(\/\/|\*|\/\*)/.test(lines[line - 2] ?? '');
     const check = (node) => {
       if (isConstAssertion(node)) return;
-      if (!hasReason(node.typeAnnotation.loc.start.line) && !hasReason(node.loc.end.line))
+      // The formatter may wrap the statement, which moves the assertion away from its comment.
+      let statement = node;
+      while (!/(?:Statement|Declaration|Definition)$/.test(statement.type)) statement = statement.parent;
+      const { start, end } = statement.loc;
+      const wrapped = end.line - start.line <= WRAPPED_LINES_MAX ? [start.line, end.line] : [];
+      if (![node.typeAnnotation.loc.start.line, node.loc.start.line, node.loc.end.line, ...wrapped].some(hasReason))
         context.report({ node, messageId: 'bare' });
     };
     return { TSAsExpression: check, TSTypeAssertion: check };
@@ -47,7 +54,7 @@ const plannedTodo = {
   },
 };
 
-const COMMENT_WIDTH = 120;
+const COMMENT_WIDTH = 100;
 
 /** The formatter leaves comments as they are. Those behind code and orders to the linter cannot be broken. */
 const shortComment = {
